@@ -123,6 +123,7 @@ final class CorrectionHandler {
    */
   OrderView withoutResoldTicket(TicketChange ticket, OrderView order) {
     OrderView correctedOrder = withoutResoldTicket(ticket, 0, order);
+    // Before feature version 34, goodwill that exceeded the rest counted as a retained fee.
     long overdrawn = -correctedOrder.amountIn(ticket.event());
     return overdrawn > 0 ? withoutResoldTicket(ticket, overdrawn, order) : correctedOrder;
   }
@@ -149,6 +150,7 @@ final class CorrectionHandler {
                 0,
                 numbers),
             order);
+    correction.resale = true;
     if (!correction.returnItem(item)) {
       throw new InvariantBrokenException("offered tickets are in their orders");
     }
@@ -249,6 +251,7 @@ final class CorrectionHandler {
     private final @Nullable IssuedFacts facts;
     private final @Nullable ReturnSelection selection;
     private List<OrderLine> left;
+    private boolean resale;
     private final List<OrderLine> returned = new ArrayList<>();
     private final List<OrderLine> taken = new ArrayList<>();
 
@@ -393,6 +396,12 @@ final class CorrectionHandler {
                   .withCorrection(atPaidPrices(returned), command.kept())
                   .withCorrection(command.event(), -command.allowance()),
               wallMillis);
+      if (transitions.stamp() != null && taken.isEmpty() && command.allowance() == 0) {
+        correctedOrder =
+            OrderAccounting.offsetGoodwill(
+                correctedOrder,
+                event -> resale || left.stream().noneMatch(line -> line.event() == event));
+      }
       // Only the conversion needs the earlier lines, to number the tickets.
       if (VersionedFeature.TICKET_HOLDERS.isEnabledAt(state.featureVersion())
           && OrderIssuer.factsToKeep(order, state.featureVersion()) == null) {

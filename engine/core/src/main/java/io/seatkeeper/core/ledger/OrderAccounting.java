@@ -6,6 +6,7 @@ import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /**
  * Applies corrections to an immutable order, and derives its new total and state. Callers must
@@ -22,6 +23,19 @@ public final class OrderAccounting {
       total += line.amount();
     }
     return order.withLines(lines, total, order.explicitLedger().with(corrections), wallMillis);
+  }
+
+  /**
+   * Sets earlier goodwill against returned tickets, where it exceeds what the order has left in
+   * their event. The buyer has had that part of their refund already.
+   */
+  public static OrderView offsetGoodwill(OrderView order, IntPredicate events) {
+    OrderCorrectionHistory corrections = order.corrections();
+    for (int event : order.events()) {
+      long overdrawn = events.test(event) ? Math.max(0, -order.amountIn(event)) : 0;
+      corrections = corrections.withoutGoodwill(overdrawn, other -> other == event);
+    }
+    return applyCorrection(order, order.lines(), corrections, order.changedWallMillis());
   }
 
   /** Sets the amount of a corrected order's own payment; at 0 it needs none. */

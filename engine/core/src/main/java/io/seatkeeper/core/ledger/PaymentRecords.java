@@ -26,7 +26,11 @@ public final class PaymentRecords {
 
   /** Records another payment that counts towards the total. */
   static OrderView addFurther(OrderView order, Movement payment, long wallMillis) {
-    return order.withLedger(OrderAccounting.correctedLedger(order).with(payment), wallMillis);
+    OrderView next =
+        order.withLedger(OrderAccounting.correctedLedger(order).with(payment), wallMillis);
+    return payment.stamp() != null && next.state() == OrderState.REFUNDED
+        ? next.withPayment(OrderState.REFUND_DUE, wallMillis, next.payment(), "")
+        : next;
   }
 
   /** Records a payment of any amount, in any state after the checkout. */
@@ -36,10 +40,7 @@ public final class PaymentRecords {
       return addOwn(order, payment, stamp, now);
     }
     Kind kind = order.wasCaptured() ? Kind.PAYMENT : Kind.DEPOSIT;
-    OrderView next = addFurther(order, Movement.payment(kind, payment, amount, stamp), now);
-    return next.state() == OrderState.REFUNDED
-        ? next.withPayment(OrderState.REFUND_DUE, now, next.payment(), "")
-        : countDeposits(next);
+    return countDeposits(addFurther(order, Movement.payment(kind, payment, amount, stamp), now));
   }
 
   /**

@@ -24,7 +24,8 @@ final class PriceWaivers {
   }
 
   static OrderView undo(OrderView order, long amount) {
-    return correct(order, order.corrections().withoutGoodwill(amount), amount);
+    OrderCorrectionHistory corrections = order.corrections().withCorrection(List.of(), 0);
+    return correct(order, corrections.withoutGoodwill(amount, _ -> true), amount);
   }
 
   private static OrderView correct(

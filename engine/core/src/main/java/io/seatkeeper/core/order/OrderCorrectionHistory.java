@@ -2,6 +2,7 @@ package io.seatkeeper.core.order;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /**
  * The changes to an order since it was confirmed: returned tickets, and amounts retained or
@@ -77,19 +78,18 @@ public record OrderCorrectionHistory(
         count + 1, firstEvent, charged, returned, adjustments, keptAmount);
   }
 
-  /** Adds a correction that takes back goodwill, the latest first. */
-  public OrderCorrectionHistory withoutGoodwill(long amount) {
+  /** Takes back goodwill in some events, the latest first. */
+  public OrderCorrectionHistory withoutGoodwill(long amount, IntPredicate events) {
     List<Adjustment> left = new ArrayList<>();
     long rest = amount;
     for (Adjustment adjustment : adjustments.reversed()) {
-      long share = Math.clamp(-adjustment.amount(), 0, rest);
+      long share = events.test(adjustment.event()) ? Math.clamp(-adjustment.amount(), 0, rest) : 0;
       rest -= share;
       if (adjustment.amount() + share != 0) {
         left.addFirst(new Adjustment(adjustment.event(), adjustment.amount() + share));
       }
     }
-    return new OrderCorrectionHistory(
-        count + 1, firstEvent, charged, returned, left, retainedAtEnd);
+    return new OrderCorrectionHistory(count, firstEvent, charged, returned, left, retainedAtEnd);
   }
 
   /** The sum of goodwill refunds. */

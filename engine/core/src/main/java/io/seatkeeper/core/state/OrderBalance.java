@@ -60,41 +60,40 @@ final class OrderBalance {
     return Math.max(0, entitlement() - left);
   }
 
-  /** The amount retained from returned places. */
+  /** The amount retained from returned places, which the money covers before any price. */
   long retained() {
-    long total = 0;
-    for (int event : order.events()) {
-      total += revenueIn(event).retained();
-    }
-    return total;
+    long fees = order.events().stream().mapToLong(this::feeIn).sum();
+    return Math.min(fees, Math.min(entitlement(), left));
   }
 
   /** The order's share in one event; the shares of all events add up to its totals. */
   EventRevenueView revenueIn(int event) {
-    long worthLeft = Math.min(entitlement(), left);
+    long feesLeft = retained();
+    long pricesLeft = Math.min(entitlement(), left) - feesLeft;
     long out = returned + refundDue();
     long refundLeft = returned;
     EventRevenueView money = EventRevenueView.NONE;
     List<Integer> events = order.events();
     for (int eventNumber : events) {
       boolean last = eventNumber == events.getLast();
-      long keptValue = Math.min(entitlementIn(eventNumber), worthLeft);
+      long fee = Math.min(feeIn(eventNumber), feesLeft);
+      long price = Math.min(entitlementIn(eventNumber) - feeIn(eventNumber), pricesLeft);
       long leaves = last ? out : Math.min(out, returnedValueIn(eventNumber));
       long refundShare = Math.min(refundLeft, leaves);
       if (eventNumber == event) {
-        long retainedShare = Math.min(keptValue, retainedIn(eventNumber));
-        long unpaid = order.state().isBooked() ? entitlementIn(eventNumber) - keptValue : 0;
+        long unpaid = order.state().isBooked() ? entitlementIn(eventNumber) - fee - price : 0;
         money =
             new EventRevenueView(
                 0,
                 order.isPaid() ? 0 : unpaid,
-                keptValue - retainedShare,
+                price,
                 leaves - refundShare,
                 refundShare,
-                retainedShare,
+                fee,
                 order.isPaid() ? unpaid : 0);
       }
-      worthLeft -= keptValue;
+      feesLeft -= fee;
+      pricesLeft -= price;
       out -= leaves;
       refundLeft -= refundShare;
     }
@@ -112,6 +111,11 @@ final class OrderBalance {
 
   private long entitlementIn(int event) {
     return order.state().isBooked() ? order.amountIn(event) : retainedIn(event);
+  }
+
+  /** The retained amount, as far as goodwill has left it. */
+  private long feeIn(int event) {
+    return Math.min(retainedIn(event), entitlementIn(event));
   }
 
   private long retainedIn(int event) {

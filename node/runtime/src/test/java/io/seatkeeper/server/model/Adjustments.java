@@ -24,11 +24,11 @@ final class Adjustments {
   }
 
   /** Takes back the latest goodwill first. */
-  void withdrawGoodwill(long amount) {
+  void withdrawGoodwill(long amount, Predicate<Event> dates) {
     long rest = amount;
     for (int at = entries.size() - 1; at >= 0; at--) {
       Entry entry = entries.get(at);
-      long share = Math.clamp(-entry.amount, 0, rest);
+      long share = dates.test(entry.event) ? Math.clamp(-entry.amount, 0, rest) : 0;
       entries.set(at, new Entry(entry.event, entry.amount + share));
       rest -= share;
     }

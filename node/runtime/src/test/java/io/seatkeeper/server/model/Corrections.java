@@ -10,10 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Staff take tickets back, exchange and add them, and give goodwill. No order for several dates
- * gets to owe money while it retains a fee: the node would show less of that fee until it is paid.
- */
+/** Staff take tickets back, exchange and add them, and give goodwill. */
 final class Corrections {
 
   private Corrections() {}
@@ -24,8 +21,7 @@ final class Corrections {
   }
 
   static void retainFee(Run run) {
-    run.order(order -> isPaid(order) && (order.events.size() == 1 || order.owed() == 0))
-        .ifPresent(order -> returnSeat(run, order, true));
+    run.order(Corrections::isPaid).ifPresent(order -> returnSeat(run, order, true));
   }
 
   /** Takes back all tickets of a card order, and retains a fee. */
@@ -58,7 +54,9 @@ final class Corrections {
           Ticket ticket = choice.ticket();
           long kept = retains ? 1 + run.random.nextLong(ticket.amount()) : 0;
           JsonObject body = choice.body().put("kept", kept);
-          if (order.overdrawnWithout(List.of(ticket)) > kept) {
+          boolean keepsDate =
+              order.seats.stream().filter(seat -> seat.event() == ticket.event()).count() > 1;
+          if (keepsDate && order.overdrawnWithout(List.of(ticket)) > kept) {
             reject(run, order, body);
           } else if (correct(run, order, ticket, ticket.event(), body)) {
             order.remove(List.of(ticket), kept);
@@ -86,7 +84,6 @@ final class Corrections {
     run.order(order ->
             isPaid(order)
                 && order.due() == 0
-                && (order.events.size() == 1 || order.adjustments.fees() == 0)
                 && !order.event.cancelled
                 && !order.event.isPaused()
                 && !order.hasOffer(order.event))
@@ -114,8 +111,7 @@ final class Corrections {
                           .filter(other ->
                               other.group().equals(order.event.group())
                                   && ticket.type.equals(Ticket.ADULT)
-                                  && !ticket.scanned
-                                  && order.adjustments.fees() == 0)
+                                  && !ticket.scanned)
                           .orElse(ticket.event());
                   for (Ticket free : run.ledger.free(event, 1)) {
                     JsonObject body = choice.body().put("taken", List.of(named(free)));

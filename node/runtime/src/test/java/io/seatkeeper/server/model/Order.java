@@ -246,7 +246,7 @@ final class Order {
   void reverse(Movement undone) {
     Waiver waiver = undone.is(Kind.CHARGEBACK) ? undone.waiver : Waiver.NONE;
     long price = is(Stage.BOOKED) ? waiver.price() : 0;
-    adjustments.withdrawGoodwill(price);
+    adjustments.withdrawGoodwill(price, _ -> true);
     adjustments.sinceEnd += waiver.fee();
     books.reverse(undone, price + waiver.fee() > 0);
   }
@@ -266,6 +266,10 @@ final class Order {
     } else {
       adjustments.add(returned.getFirst().event(), kept);
       seats.removeAll(returned);
+      // The buyer has had that much of the refund already.
+      for (Event date : events) {
+        adjustments.withdrawGoodwill(Math.max(0, -totalIn(date)), date::equals);
+      }
       countDeposits();
     }
   }
@@ -287,7 +291,7 @@ final class Order {
     long refund = first.amount();
     first.moveTo(first.event(), first.label(), ticket.amount());
     ticket.moveTo(ticket.event(), ticket.label(), refund);
-    remove(List.of(ticket), overdrawnWithout(List.of(ticket)));
+    remove(List.of(ticket));
     resold = true;
     return refund;
   }

@@ -137,20 +137,10 @@ final class Organiser {
 
   static void cancelEvent(Run run) {
     run.eventOnSale()
-        .filter(event -> run.ledger.orders.stream().noneMatch(order -> isOverdrawn(order, event)))
         .ifPresent(event -> {
           put(run, event, "/calling-off", JsonObject.of("note", "Storm.", "returnMoney", false));
           event.cancelled = true;
         });
-  }
-
-  /**
-   * Whether an order for several dates has had more goodwill in one than it would have left there.
-   * The engine rejects the removal of those tickets, so they outlive their event's cancellation.
-   */
-  private static boolean isOverdrawn(Order order, Event event) {
-    List<Ticket> lost = order.seats.stream().filter(seat -> seat.event() == event).toList();
-    return order.is(Stage.BOOKED) && order.overdrawnWithout(lost) > 0;
   }
 
   /** Deletes an event and brings it back. That is rejected while it holds buyers' money. */

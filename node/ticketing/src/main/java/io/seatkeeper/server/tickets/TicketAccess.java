@@ -1,7 +1,7 @@
 package io.seatkeeper.server.tickets;
 
-import io.seatkeeper.core.ledger.OrderAccounting;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.ledger.OrderAccounting;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketHistory;

@@ -162,7 +162,9 @@ final class CorrectionRules {
     List<OrderLine> left = resale.remainingLines();
     List<OrderLine> returns = resale.returnedLines();
     long keptAmount =
-        left.isEmpty() ? 0 : Math.max(0, cost(returns.getFirst()) - order.amountIn(ticket.event()));
+        left.isEmpty() || shard.featureVersion >= 34
+            ? 0
+            : Math.max(0, cost(returns.getFirst()) - order.amountIn(ticket.event()));
     CorrectOrder command =
         new CorrectOrder(ticket.event(), "", 0, List.of(), List.of(), keptAmount, 0);
     OrderView after =
@@ -304,6 +306,16 @@ final class CorrectionRules {
     }
     if (command.allowance() > 0) {
       adjustments.add(new Adjustment(command.event(), -command.allowance()));
+    }
+    if (shard.featureVersion >= 34 && takenLines.isEmpty() && command.allowance() == 0) {
+      for (int event : order.events()) {
+        List<OrderLine> there = lines.stream().filter(line -> line.event() == event).toList();
+        long fee = event == before.firstEvent() ? order.orderFee() : 0;
+        // A resale has no command of its own, and so no reference.
+        if (there.isEmpty() || command.order().isEmpty()) {
+          CorrectedCopies.offsetGoodwill(adjustments, event, fee + OrderLine.sum(there));
+        }
+      }
     }
     long total = order.orderFee();
     for (OrderLine line : lines) {

@@ -10,6 +10,7 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the copies of an order that its corrections and further payments lead to. */
@@ -47,15 +48,7 @@ public record CorrectedCopies(long wallMillis) {
         rest += share;
       }
     }
-    for (int at = adjustments.size() - 1; rest > 0; at--) {
-      Adjustment goodwill = adjustments.get(at);
-      if (goodwill.amount() < -rest) {
-        adjustments.set(at, new Adjustment(goodwill.event(), goodwill.amount() + rest));
-        rest = 0;
-      } else if (goodwill.amount() < 0) {
-        rest += adjustments.remove(at).amount();
-      }
-    }
+    takeBackGoodwill(adjustments, _ -> true, rest);
     OrderView after =
         copyOrder(
             order,
@@ -71,6 +64,29 @@ public record CorrectedCopies(long wallMillis) {
                 0));
     Statement statement = new Statement(wallMillis, List.of(), List.of(), change);
     return facts == null ? after : after.withIssued(facts.with(statement));
+  }
+
+  /** Takes back the goodwill that exceeds all else that an order has in an event. */
+  public static void offsetGoodwill(List<Adjustment> adjustments, int event, long price) {
+    long cost = price;
+    for (Adjustment adjustment : adjustments) {
+      cost += adjustment.event() == event ? adjustment.amount() : 0;
+    }
+    takeBackGoodwill(adjustments, other -> other == event, -cost);
+  }
+
+  private static void takeBackGoodwill(
+      List<Adjustment> adjustments, IntPredicate events, long amount) {
+    long rest = amount;
+    for (int at = adjustments.size() - 1; rest > 0; at--) {
+      Adjustment goodwill = adjustments.get(at);
+      if (events.test(goodwill.event()) && goodwill.amount() < -rest) {
+        adjustments.set(at, new Adjustment(goodwill.event(), goodwill.amount() + rest));
+        rest = 0;
+      } else if (events.test(goodwill.event()) && goodwill.amount() < 0) {
+        rest += adjustments.remove(at).amount();
+      }
+    }
   }
 
   public static OrderCorrectionHistory historyOf(OrderView order) {

@@ -72,15 +72,17 @@ public record PaymentRules(ModelOrders shard) {
               : afterDeposits(
                   new CorrectedCopies(shard.wallMillis()).withFurtherPayment(order, deposit)));
     }
+    return store(order, withFurtherPayment(order, payment, amount));
+  }
+
+  private OrderView withFurtherPayment(OrderView order, String payment, long amount) {
     OrderView next =
         new CorrectedCopies(shard.wallMillis())
             .withFurtherPayment(
                 order, Movement.payment(Kind.PAYMENT, payment, amount, shard.stamp()));
-    return store(
-        order,
-        order.state() == OrderState.REFUNDED
-            ? next.withPayment(OrderState.REFUND_DUE, shard.wallMillis(), order.payment(), "")
-            : next);
+    return shard.featureVersion() >= 34 && order.state() == OrderState.REFUNDED
+        ? next.withPayment(OrderState.REFUND_DUE, shard.wallMillis(), order.payment(), "")
+        : next;
   }
 
   /** An order whose total, state or deposits have just changed. */
@@ -168,10 +170,7 @@ public record PaymentRules(ModelOrders shard) {
         Rejection.ORDER_STEP_NOT_POSSIBLE,
         order.state());
     if (order.wasCaptured() && command.taken() > 0) {
-      return new CorrectedCopies(shard.wallMillis())
-          .withFurtherPayment(
-              order,
-              Movement.payment(Kind.PAYMENT, command.payment(), command.taken(), shard.stamp()));
+      return withFurtherPayment(order, command.payment(), command.taken());
     }
     Movement duplicate =
         Movement.payment(Kind.DUPLICATE_PAYMENT, command.payment(), price, shard.stamp());

@@ -142,9 +142,10 @@ final class OversellMutants {
             List.of(
                 new Edit(
                     "engine/OrderHandler.java",
-                    "transitions.setState(\n"
-                        + "            withCapturedAmount(payment, order), OrderState.REFUND_DUE,"
-                        + " payment.payment(), \"\");",
-                    ""))));
+                    "transitions.storeAndPublish(next);\n    return new PaymentRecorded(",
+                    "if (next.state().isBooked()) {\n"
+                        + "      transitions.storeAndPublish(next);\n"
+                        + "    }\n"
+                        + "    return new PaymentRecorded("))));
   }
 }

@@ -25,6 +25,7 @@ import io.seatkeeper.server.orders.OrderService;
 import io.seatkeeper.server.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.payment.method.Chargebacks;
 import io.seatkeeper.server.payment.method.OfflinePayment;
+import io.seatkeeper.server.payment.method.OrderPayment;
 import io.seatkeeper.server.payment.method.RefundObstacle;
 import io.seatkeeper.server.payment.method.RefundProgress;
 import io.seatkeeper.server.problem.Problems;
@@ -122,7 +123,8 @@ public final class OrderStepEndpoints {
     if (body.amount() == null && part) {
       throw Problems.missingField("/amount", "A part payment needs its amount.");
     }
-    long amount = Objects.requireNonNullElse(body.amount(), 0L);
+    long amount =
+        Objects.requireNonNullElse(body.amount(), lateRest(order.order(), body.payment()));
     // After a deposit, too small a payment must not release the tickets.
     boolean hasDeposit = order.order().awaitsPayment() && order.order().totalPaid() > 0;
     String payment =
@@ -130,6 +132,13 @@ public final class OrderStepEndpoints {
     return amount > 0 && (part || hasDeposit)
         ? operations.payPart(order, payment, amount, RecordPartPayment.ANY, key)
         : operations.capture(order, payment, amount, key);
+  }
+
+  /** What a new payment brings by default if its reservation ended after a deposit; otherwise 0. */
+  private static long lateRest(OrderView order, String payment) {
+    return OrderPayment.endedPartlyPaid(order) && order.amountOf(payment) == 0
+        ? Math.max(0, order.total() - order.totalPaid())
+        : 0;
   }
 
   /**

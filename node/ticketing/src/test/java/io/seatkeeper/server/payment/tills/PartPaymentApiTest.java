@@ -161,6 +161,19 @@ class PartPaymentApiTest {
   }
 
   @Test
+  void shouldOweTheRestTooIfItArrivesAfterTheReservationHasEnded() {
+    succeeded(atTill("/payments", "cash", 2000L));
+    succeeded(shop.step(order, "cancellation", "{}"));
+    succeeded(atTill("/refunds", "cash", null));
+
+    succeeded(shop.step(order, "payments", "{\"payment\":\"late\"}"));
+    Response repeated = succeeded(shop.step(order, "payments", "{\"payment\":\"late\"}"));
+
+    assertThat(repeated.json("state")).isEqualTo("refund-due");
+    assertThat(repeated.number("refundDue")).isEqualTo(PRICE - 2000);
+  }
+
+  @Test
   void shouldLetTheBuyerPayAReservationByCard() {
     reserve();
 
