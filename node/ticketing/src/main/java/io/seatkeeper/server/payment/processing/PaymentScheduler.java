@@ -267,7 +267,8 @@ final class PaymentScheduler implements AutoCloseable {
     OrderContext context = outages.isAnyDown() ? orders.find(name) : null;
     try {
       if (context != null && !context.order().isFree() && outages.isDown(context.mode())) {
-        extendDuringOutage(name);
+        // The payment may still succeed if the extension fails.
+        PeriodicTask.runLoggingFailure("payment-outage", () -> extendDuringOutage(name));
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
