@@ -362,7 +362,8 @@ final class CorrectionHandler {
      */
     OrderView withTickets(State ending) {
       OrderView after =
-          RetainedFees.add(correctedOrder(state.wallMillis()), command.kept(), transitions.stamp());
+          RetainedFees.add(
+              order, correctedOrder(state.wallMillis()), command.kept(), transitions.stamp());
       if (facts == null || selection == null) {
         return after;
       }

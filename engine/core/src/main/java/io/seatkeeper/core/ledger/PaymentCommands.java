@@ -61,10 +61,12 @@ public record PaymentCommands(int featureVersion, long wallMillis, @Nullable Sta
           ? new Rejected(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name())
           : new Rejected(Rejection.ORDER_CORRECTED, order.reference());
     }
+    if (order.awaitsPayment() && command.amount() >= order.charged()) {
+      // It becomes the order's own payment, for which there is always room.
+      return null;
+    }
     // The reference that a reservation waits for stays free for its last payment.
-    return order.awaitsPayment()
-            && command.payment().equals(order.payment())
-            && command.amount() < order.charged()
+    return order.awaitsPayment() && command.payment().equals(order.payment())
         ? differs(order)
         : checkLedgerLimit(order.ledger().furtherPayments());
   }

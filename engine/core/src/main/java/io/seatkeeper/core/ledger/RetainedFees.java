@@ -10,8 +10,16 @@ import org.jspecify.annotations.Nullable;
 public final class RetainedFees {
   private RetainedFees() {}
 
-  public static OrderView add(OrderView order, long amount, @Nullable Stamp stamp) {
-    return stamp == null || amount == 0 ? order : with(order, Movement.retainedFee(amount, stamp));
+  /**
+   * Records what a correction withheld of the returned tickets' price: a fee, and any goodwill that
+   * it set against them. Its receipt tells the two apart by this record.
+   */
+  public static OrderView add(OrderView before, OrderView after, long fee, @Nullable Stamp stamp) {
+    long offset =
+        Math.max(0, before.corrections().goodwillTotal() - after.corrections().goodwillTotal());
+    return stamp == null || fee + offset == 0
+        ? after
+        : with(after, Movement.retainedFee(fee, stamp).withWaiver(new Waiver(-offset, 0)));
   }
 
   /**

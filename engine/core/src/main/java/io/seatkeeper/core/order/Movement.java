@@ -38,7 +38,8 @@ public record Movement(
 
   /**
    * What the organiser gave up because more went back to the buyer than was due. It is negative in
-   * the reversal of a chargeback, which the organiser never meant to give.
+   * the reversal of a chargeback, which the organiser never meant to give, and where goodwill is
+   * set against returned tickets.
    *
    * @param price the reduction of the total of an order with tickets
    * @param fee the reduction of the fees that an ended order retains

@@ -169,11 +169,13 @@ final class PartPaymentTest {
   }
 
   @Test
-  void shouldLimitTheNumberOfParts() {
+  void shouldLimitTheNumberOfDepositsButTakeTheRest() {
     for (int part = 0; part < Limits.LEDGER_ENTRIES; part++) {
       sale.run(sale.part("coin-" + part, 1));
     }
 
     shard.rejected(sale.part("one-more", 1), Rejection.TOO_MUCH_STATE);
+    sale.run(sale.part("the-rest", TOTAL - Limits.LEDGER_ENTRIES));
+    assertThat(sale.order().isPaid()).isTrue();
   }
 }

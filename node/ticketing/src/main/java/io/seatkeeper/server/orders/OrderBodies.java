@@ -334,7 +334,12 @@ public final class OrderBodies {
       @ApiDoc(
               "The buyer's details, as in PUT …/buyer. They are stored before anything is charged,"
                   + " and ignored once the order is no longer open.")
-          @Nullable NewBuyer buyer) {}
+          @Nullable NewBuyer buyer,
+      @ApiDoc(
+              "For a reservation or a price difference: the amount that the buyer was shown, in"
+                  + " minor units. If it has changed since, nothing is charged.")
+          @FieldLimits(min = 1, max = 1_000_000_000_000L)
+          @Nullable Long amount) {}
 
   @Json
   @ApiDoc

@@ -134,17 +134,24 @@ final class CorrectionRules {
         reference);
     return new Correction(
         returns.applyTo(
-            withRetainedFee(correctedOrder, command), takenLines, this::isArea, State.CANCELLED),
+            withRetainedFee(order, correctedOrder, command),
+            takenLines,
+            this::isArea,
+            State.CANCELLED),
         returnedLines,
         takenLines);
   }
 
-  private OrderView withRetainedFee(OrderView order, CorrectOrder command) {
+  private OrderView withRetainedFee(OrderView before, OrderView order, CorrectOrder command) {
     Stamp stamp = shard.stamp();
-    return stamp == null || command.kept() == 0
-        ? order
-        : order.withLedger(
-            order.ledger().with(Movement.retainedFee(command.kept(), stamp)), shard.wallMillis);
+    long goodwill = order.corrections().goodwillTotal() - before.corrections().goodwillTotal();
+    if (stamp == null || (command.kept() == 0 && goodwill >= 0)) {
+      return order;
+    }
+    Movement fee =
+        Movement.retainedFee(command.kept(), stamp)
+            .withWaiver(new Movement.Waiver(Math.min(0, goodwill), 0));
+    return order.withLedger(order.ledger().with(fee), shard.wallMillis);
   }
 
   private boolean isArea(OrderLine line) {
@@ -171,7 +178,8 @@ final class CorrectionRules {
         left.isEmpty()
             ? fullyReturnedOrder(command, order)
             : correctedOrder(command, order, left, returns, List.of());
-    return resale.applyTo(withRetainedFee(after, command), List.of(), this::isArea, State.RESOLD);
+    return resale.applyTo(
+        withRetainedFee(order, after, command), List.of(), this::isArea, State.RESOLD);
   }
 
   private static boolean isUnpaid(OrderView order) {

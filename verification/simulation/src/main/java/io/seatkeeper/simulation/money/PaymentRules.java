@@ -62,7 +62,9 @@ public record PaymentRules(ModelOrders shard) {
           open != command.outstanding(), Rejection.ORDER_CORRECTED, order.reference());
     }
     ModelRejection.throwIf(own && amount < open, Rejection.PAYMENT_DIFFERS, order.reference());
-    checkRoom(order.ledger().furtherPayments());
+    if (order.state() != OrderState.CONFIRMED || amount < open) {
+      checkRoom(order.ledger().furtherPayments());
+    }
     if (!order.wasCaptured()) {
       Movement deposit = Movement.payment(Kind.DEPOSIT, payment, amount, shard.stamp());
       return store(

@@ -56,19 +56,43 @@ public final class OrderCashFlow {
    * out, unless each has a receipt.
    */
   public static List<Share> effectiveShares(OrderView order) {
-    List<Movement> movements = order.movements();
-    List<String> undone = new ArrayList<>(order.ledger().reversals());
-    for (Movement movement : movements) {
-      if (movement.kind() == Kind.REVERSAL && !movement.waiver().equals(Waiver.NONE)) {
-        undone.remove(movement.reference());
-      }
-    }
-    return movements.stream()
+    List<String> undone = undoneReferences(order);
+    return order.movements().stream()
         .filter(movement -> movement.isPayment() || !undone.contains(movement.reference()))
         .filter(movement -> movement.net() != 0)
         .sorted(Comparator.comparing(movement -> isOfDuplicate(order, movement)))
         .map(movement -> new Share(movement, movement.net()))
         .toList();
+  }
+
+  /** A refund and its reversal, which have no receipts. */
+  public record UndoneRefund(Movement refund, Movement reversal) {}
+
+  public static List<UndoneRefund> undoneRefunds(OrderView order) {
+    List<String> undone = undoneReferences(order);
+    List<Movement> movements = order.ledger().movements();
+    List<UndoneRefund> pairs = new ArrayList<>();
+    for (Movement reversal : movements) {
+      if (reversal.kind() == Kind.REVERSAL && undone.contains(reversal.reference())) {
+        movements.stream()
+            .filter(refund ->
+                refund.returnsMoney()
+                    && refund.reference().equals(reversal.reference())
+                    && refund.payment().equals(reversal.payment()))
+            .forEach(refund -> pairs.add(new UndoneRefund(refund, reversal)));
+      }
+    }
+    return pairs;
+  }
+
+  private static List<String> undoneReferences(OrderView order) {
+    List<String> undone = new ArrayList<>(order.ledger().reversals());
+    for (Movement movement : order.ledger().movements()) {
+      if (movement.kind() == Kind.REVERSAL && !movement.waiver().equals(Waiver.NONE)) {
+        undone.remove(movement.reference());
+      }
+    }
+    return undone;
   }
 
   /** Whether it is a duplicate payment, or returns the money of one. */

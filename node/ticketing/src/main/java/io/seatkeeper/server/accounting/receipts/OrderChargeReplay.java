@@ -95,7 +95,9 @@ public final class OrderChargeReplay {
     if (isAllowanceTakenBack(correction)) {
       changes.addAll(allowanceReversal(correction.adjustment()));
     } else if (correction.adjustment() > 0) {
-      changes.addAll(retainedCharges(correction.returned(), correction.adjustment()));
+      long goodwill = goodwillSetAgainst(correction);
+      changes.addAll(allowanceReversal(goodwill));
+      changes.addAll(retainedCharges(correction.returned(), correction.adjustment() - goodwill));
     } else if (correction.adjustment() < 0) {
       changes.addAll(allowanceCharges(changes, -correction.adjustment()));
     }
@@ -134,6 +136,19 @@ public final class OrderChargeReplay {
           movement.stamp().wallMillis(),
           fee > 0 ? allowanceCharges(List.of(), fee) : allowanceReversal(-fee));
     }
+  }
+
+  /** The earlier goodwill that a correction took back, because it counts towards the refund. */
+  private long goodwillSetAgainst(Statement correction) {
+    return order.ledger().movements().stream()
+        .filter(movement ->
+            movement.kind() == Movement.Kind.RETAINED_FEE
+                && movement.stamp() != null
+                && movement.stamp().wallMillis() == correction.wallMillis()
+                && movement.amount() - movement.waiver().price() == correction.adjustment())
+        .mapToLong(movement -> -movement.waiver().price())
+        .findFirst()
+        .orElse(0);
   }
 
   /** Only the reversal of a chargeback raises the total without touching a ticket. */

@@ -118,7 +118,9 @@ public final class ReceiptService {
         findRecipient(authorisedOrder.workspace(), order),
         orderTaxes == null ? null : orderTaxes.included(),
         orderTaxes == null ? null : orderTaxes.name(),
-        receipts.isEmpty() ? null : PaymentMethodName.wayOf(method),
+        receipts.isEmpty() || method.equals(PaymentMethodName.MIXED)
+            ? null
+            : PaymentMethodName.wayOf(method),
         seller == null ? List.of() : receipts,
         link,
         origin + link,

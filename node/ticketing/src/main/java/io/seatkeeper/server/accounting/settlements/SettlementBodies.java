@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /** The response bodies of settlements. All amounts are in minor units and include tax. */
 public final class SettlementBodies {
   static final String WAY =
-      "The payment method; `shop` means that your server took the payment. Empty for free orders.";
+      "The payment method; `shop` means that your server took the payment, and `mixed` that it came"
+          + " in parts by several methods. Empty for free orders.";
 
   private SettlementBodies() {}
 

@@ -3,9 +3,11 @@ package io.seatkeeper.server.accounting.settlements;
 import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.Stamp;
+import io.seatkeeper.core.state.EventRevenueView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.accounting.ledger.OrderCashFlow;
 import io.seatkeeper.server.accounting.ledger.OrderCashFlow.Share;
+import io.seatkeeper.server.accounting.ledger.OrderCashFlow.UndoneRefund;
 import io.seatkeeper.server.accounting.receipts.PaidOrders.Account;
 import io.seatkeeper.server.accounting.receipts.ReceiptAmounts;
 import io.seatkeeper.server.accounting.receipts.ReceiptEventDetails;
@@ -39,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 final class SettlementTotals {
   private static final List<String> KINDS = List.of("ticket", "order-fee", "kept", "allowance");
   private static final List<String> METHODS =
-      List.of("cash", "terminal", "card", "transfer", "counter", "shop", "");
+      List.of("cash", "terminal", "card", "transfer", "counter", "shop", "mixed", "");
 
   private static final Comparator<String> METHOD_ORDER =
       Comparator.comparingInt((String method) -> METHODS.indexOf(PaymentMethodName.wayOf(method)))
@@ -98,6 +100,9 @@ final class SettlementTotals {
    */
   void add(Account account, LongPredicate times, IntPredicate events) {
     OrderView order = account.order();
+    if (events.test(order.event())) {
+      addUndoneRefunds(order, times);
+    }
     if (account.changes().isEmpty()) {
       addWithoutReceipts(order, times, events);
       return;
@@ -130,18 +135,34 @@ final class SettlementTotals {
 
   /** What an order that never got tickets holds belongs to the time of its first payment. */
   private void addWithoutReceipts(OrderView order, LongPredicate times, IntPredicate events) {
-    if (!events.test(order.event())) {
-      return;
-    }
     long opened = order.openedWallMillis();
     List<Share> shares = OrderCashFlow.effectiveShares(order);
-    if (order.awaitsPayment()) {
+    if (order.awaitsPayment() && !order.events().stream().allMatch(events::test)) {
+      // The deposits of an order for several dates are divided as in their revenue.
+      for (int event : order.events()) {
+        deposits += events.test(event) ? EventRevenueView.NONE.plus(order, event).captured() : 0;
+      }
+    } else if (order.awaitsPayment()) {
       for (Share share : shares) {
         deposits += times.test(timeOf(share.movement(), opened)) ? share.amount() : 0;
       }
-    } else {
+    } else if (events.test(order.event())) {
       long left = addShares(order, shares, opened, times);
       toReturn += times.test(timeOf(order.movements().getFirst(), opened)) ? left : 0;
+    }
+  }
+
+  /** A refund that came back on a later day has moved money on both. */
+  private void addUndoneRefunds(OrderView order, LongPredicate times) {
+    for (UndoneRefund undone : OrderCashFlow.undoneRefunds(order)) {
+      long returned = timeOf(undone.reversal(), order.changedWallMillis());
+      if (times.test(returned) != times.test(timeOf(undone.refund(), returned))) {
+        List<Share> both =
+            Stream.of(undone.refund(), undone.reversal())
+                .map(movement -> new Share(movement, movement.net()))
+                .toList();
+        addShares(order, both, returned, times);
+      }
     }
   }
 

@@ -246,14 +246,13 @@ record UnticketedEmails(
     return texts.formatAmount(amount, order.currency(), Currencies.decimals(order.currency()));
   }
 
-  /** The refund method for a bank transfer; empty for other payment methods. */
+  /** The refund method of an order that was paid by bank transfer only; otherwise empty. */
   static String refundMethodText(OrderView order, EmailTexts texts) {
-    List<String> due = order.paymentsToRefund();
     boolean transferred =
-        (due.isEmpty() ? List.of(order.payment()) : due)
-            .stream()
-                .map(payment -> OfflinePayment.of(payment, order.reference()))
-                .anyMatch(
+        order.wasCaptured()
+            && order.payments().stream()
+                .map(payment -> OfflinePayment.of(payment.payment(), order.reference()))
+                .allMatch(
                     payment -> payment != null && payment.method() == OfflinePayment.Way.TRANSFER);
     return transferred ? texts.refundByTransfer() : "";
   }

@@ -174,7 +174,8 @@ public final class OrderEndpoints {
     EventMetadata metadata = orderService.findEvent(exchange, reference);
     orderAccess.authorise(metadata, reference, exchange.credential(), body.key());
     OrderService.LoadedOrder loadedOrder = orderService.findLatest(metadata, reference);
-    if (OfflinePayment.deferredOf(loadedOrder.order()) == null) {
+    if (OfflinePayment.deferredOf(loadedOrder.order()) == null
+        || loadedOrder.order().netPaid() > 0) {
       throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, loadedOrder.order().state().name())
           .toException();
     }

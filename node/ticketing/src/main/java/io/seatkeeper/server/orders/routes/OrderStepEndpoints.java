@@ -73,7 +73,15 @@ public final class OrderStepEndpoints {
       @ApiDoc(
               "The amount that is pending at the provider, which you must not repay; absent if the"
                   + " provider did not respond.")
-          @Nullable Long underWay) {}
+          @Nullable Long underWay,
+      @ApiDoc("The payments that count towards the total, in the order in which they are refunded.")
+          List<RefundablePayment> payments) {}
+
+  @Json
+  @ResponseSchema
+  public record RefundablePayment(
+      @ApiDoc("What is left of it after refunds, in minor units.") long left,
+      @ApiDoc("Whether the provider can refund it.") boolean automatic) {}
 
   public List<Route> routes() {
     return List.of(
@@ -190,12 +198,22 @@ public final class OrderStepEndpoints {
     orderAccess.authorise(event, reference, exchange.credential(), null);
     RefundProgress progress = operations.refundProgress(orderService.find(event, reference));
     RefundObstacle obstacle = progress.obstacle();
+    OrderView order = progress.order();
+    boolean neverFailed = Chargebacks.failedRefundsOf(order).isEmpty();
+    List<RefundablePayment> payments =
+        order.payments().stream()
+            .map(payment ->
+                new RefundablePayment(
+                    order.leftOf(payment.payment()),
+                    neverFailed && progress.automaticPayments().contains(payment.payment())))
+            .toList();
     return ApiResponse.json(
         200,
         new RefundStatus(
-            obstacle == null && Chargebacks.failedRefundsOf(progress.order()).isEmpty(),
+            obstacle == null && neverFailed,
             obstacle == null ? null : obstacle.code().name(),
-            progress.order().refundDue(),
-            progress.underWay()));
+            order.refundDue(),
+            progress.underWay(),
+            payments));
   }
 }

@@ -8,14 +8,20 @@ public final class PaymentMethodName {
   /** Money that the organiser or a shop handled by its own means. */
   public static final String SHOP = "shop";
 
+  /** Of an order whose price was paid in parts, by several methods. */
+  public static final String MIXED = "mixed";
+
   private PaymentMethodName() {}
 
   /**
    * Returns an offline method, a method of the node's provider such as {@code card} or {@code
-   * ideal}, or {@code shop}.
+   * ideal}, {@link #SHOP} or {@link #MIXED}.
    */
   public static String of(OrderView order) {
-    return of(order, order.payment());
+    String last = of(order, order.payment());
+    boolean same =
+        order.ledger().deposits().stream().allMatch(part -> of(order, part.payment()).equals(last));
+    return same || !order.wasCaptured() ? last : MIXED;
   }
 
   /** The same for any of an order's payments. */

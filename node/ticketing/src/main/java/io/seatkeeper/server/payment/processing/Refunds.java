@@ -180,7 +180,7 @@ final class Refunds {
     try {
       return askProvider(name, context);
     } catch (NotDoneException | UnansweredException _) {
-      return new RefundProgress(context.order(), nextObstacle(context), null);
+      return progressOf(context, null);
     }
   }
 
@@ -200,8 +200,16 @@ final class Refunds {
     }
     OrderContext now = Objects.requireNonNullElse(orders.find(name), first);
     long underWay = unrecordedAmount(now.order(), result);
-    return new RefundProgress(
-        now.order(), nextObstacle(now), Math.min(underWay, now.order().refundDue()));
+    return progressOf(now, Math.min(underWay, now.order().refundDue()));
+  }
+
+  private RefundProgress progressOf(OrderContext context, @Nullable Long underWay) {
+    List<String> automaticPayments =
+        context.order().payments().stream()
+            .map(Movement::payment)
+            .filter(payment -> obstacle(context, payment) == null)
+            .toList();
+    return new RefundProgress(context.order(), nextObstacle(context), underWay, automaticPayments);
   }
 
   private static long unrecordedAmount(OrderView order, List<MadeRefund> refunds) {

@@ -9,6 +9,7 @@ import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.time.CoarseTimeouts;
 import io.seatkeeper.server.orders.OrderAccess;
@@ -189,6 +190,9 @@ public final class PaymentEndpoints {
       if (order.awaitsPayment()) {
         // A node of the previous release would take this payment for a mistake, and cancel it.
         OrderService.requireLedger(loadedOrder.event());
+      }
+      if (body.amount() != null && body.amount() != order.outstanding()) {
+        throw Problem.of(Rejection.ORDER_CORRECTED, order.reference()).toException();
       }
       return new PayBalance(card);
     }

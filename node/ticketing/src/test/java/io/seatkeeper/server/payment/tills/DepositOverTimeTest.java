@@ -3,6 +3,8 @@ package io.seatkeeper.server.payment.tills;
 import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
+import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
@@ -64,6 +66,17 @@ class DepositOverTimeTest {
     return LocalDate.ofInstant(server.time().instant(), ZoneOffset.UTC);
   }
 
+  private OrderView storedOrder() {
+    return server
+        .shard()
+        .read(view ->
+            view.events().stream()
+                .map(event -> view.order(event.event(), order.order()))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElseThrow());
+  }
+
   /** The day's money by method, what moved on other days, and its total. */
   private static String settlementOf(LocalDate day) {
     String path = "/v1/settlement?timeZone=UTC&from=%1$s&until=%1$s".formatted(day);
@@ -72,7 +85,8 @@ class DepositOverTimeTest {
     List<String> money =
         sheet.getJsonArray("money").stream()
             .map(JsonObject.class::cast)
-            .map(row -> row.getString("way") + " " + row.getLong("taken"))
+            .map(row ->
+                row.getString("way") + " " + (row.getLong("taken") - row.getLong("returned")))
             .toList();
     return "%s %d %d"
         .formatted(
@@ -88,6 +102,24 @@ class DepositOverTimeTest {
 
     assertThat(settlementOf(first)).isEqualTo("[cash 2000] -2000 0");
     assertThat(settlementOf(today())).isEqualTo("[card 4750] 2000 6750");
+  }
+
+  @Test
+  void shouldCountARefundThatFailsLaterOnBothDays() {
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.step(order, "cancellation-with-refund", "{}"));
+    LocalDate first = today();
+    String before = settlementOf(first);
+    server.advance(Duration.ofDays(1));
+
+    OrderView refunded = storedOrder();
+    String refund = refunded.refunds().getFirst().reference();
+    var failure = new RecordRefundFailure(refunded.event(), order.order(), refund);
+    server.shard().submit(Request.unkeyed(failure)).join();
+
+    assertThat(List.of(before, settlementOf(first)))
+        .allSatisfy(day -> assertThat(day).startsWith("[cash 2000, card 0]"));
+    assertThat(settlementOf(today())).isEqualTo("[card 4750] -4750 0");
   }
 
   @Test
@@ -110,17 +142,7 @@ class DepositOverTimeTest {
   void shouldBeRestoredAsAReservationWithADeadline() {
     succeeded(shop.pay(order, TestCard.SUCCEEDS));
 
-    OrderView paid =
-        server
-            .shard()
-            .read(view ->
-                view.events().stream()
-                    .map(event -> view.order(event.event(), order.order()))
-                    .filter(Objects::nonNull)
-                    .findFirst()
-                    .orElseThrow());
-
-    assertThat(OfflinePayment.of(OrderPayment.bookingReference(paid), order.order()))
+    assertThat(OfflinePayment.of(OrderPayment.bookingReference(storedOrder()), order.order()))
         .extracting(OfflinePayment::method)
         .isEqualTo(OfflinePayment.Way.COUNTER);
   }

@@ -182,6 +182,39 @@ class PartPaymentApiTest {
   }
 
   @Test
+  void shouldChargeNoOtherAmountThanTheBuyerWasShown() {
+    reserve();
+    JsonObject card = JsonObject.of("number", TestCard.SUCCEEDS.number());
+
+    Response paid =
+        shop.step(order, "payment", JsonObject.of("card", card, "amount", 100).encode());
+
+    assertThat(paid.code()).isEqualTo("ORDER_CORRECTED");
+    assertThat(revenue()).isZero();
+  }
+
+  @Test
+  void shouldNotLetTheBuyerCancelAfterADeposit() {
+    succeeded(transfer(reserve(), 1000, true));
+
+    assertThat(shop.buyerStep(order, "withdrawal").code()).isEqualTo("ORDER_STEP_NOT_POSSIBLE");
+  }
+
+  @Test
+  void shouldNameNoSingleMethodForAnOrderThatHadSeveral() {
+    succeeded(atTill("/payments", "cash", 2000L));
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+
+    assertThat(sheet().getJsonArray("rows").getJsonObject(0).getString("paidBy"))
+        .isEqualTo("mixed");
+    assertThat(server.get(shop.path(order, "/receipt")).json()).doesNotContainKey("paidBy");
+    assertThat(json(server.get(shop.path(order, "/refund"))).getJsonArray("payments"))
+        .containsExactly(
+            JsonObject.of("left", 2000, "automatic", false),
+            JsonObject.of("left", 4750, "automatic", true));
+  }
+
+  @Test
   void shouldKeepAReservationWhoseCardIsDeclined() {
     reserve();
 
