@@ -37,7 +37,8 @@ final class SettlementChecks {
       Fault.requireEqual(
           "an event's settlement has the money of its orders",
           shownMoney(sheets),
-          money(run.ledger.ordersOf(List.of(event))));
+          money(run.ledger.ordersOf(List.of(event)))
+              .add("deposits", orders.stream().mapToLong(order -> depositsIn(order, event)).sum()));
       if (separable) {
         Fault.requireEqual(
             "an event's settlement has its own seats and fees",
@@ -47,6 +48,12 @@ final class SettlementChecks {
       addTotals(totals, sheets);
     }
     Fault.requireEqual("the settlements of a run's dates add up", totals, sales(orders));
+  }
+
+  /** Deposits cover a reservation's first date before its other one. */
+  private static long depositsIn(Order order, Event event) {
+    long before = event == order.event ? 0 : order.totalIn(order.event);
+    return Math.clamp(order.deposits() - before, 0, Math.max(0, order.totalIn(event)));
   }
 
   private static long share(Order order, Event event) {
@@ -77,7 +84,9 @@ final class SettlementChecks {
             .filter(order -> order.event.workspace.equals(workspace))
             .toList();
     Fault.requireEqual(
-        "a period's settlement has the money of its orders", shownMoney(sheets), money(orders));
+        "a period's settlement has the money of its orders",
+        shownMoney(sheets),
+        money(orders).add("deposits", orders.stream().mapToLong(Order::deposits).sum()));
     Fault.requireEqual(
         "a period's settlement has its sales", addTotals(new Figures(), sheets), sales(orders));
     Tills.checkAll(run, workspace, objects(settlement, "tills"));
@@ -132,10 +141,7 @@ final class SettlementChecks {
   private static Figures money(List<Order> orders) {
     Figures money = new Figures();
     for (Order order : orders) {
-      money
-          .add("toPay", order.owed())
-          .add("toReturn", order.due())
-          .add("deposits", order.deposits());
+      money.add("toPay", order.owed()).add("toReturn", order.due());
       for (Movement movement : order.books.movements()) {
         if (!order.is(Stage.RESERVED) && !movement.withoutEffect) {
           money.add(
