@@ -18,7 +18,7 @@ const ASK_AGAIN_MILLIS = 1000;
  *   event: string, order: string, total: number, currency: string, currencyDigits: number, approval?: string, awaited?: {amount?: number},
  *   corrected?: {owed: number},
  * }} Order
- * @typedef {HTMLElement & {requestUpdate(): void, updateComplete: Promise<boolean>, take(order: Order): void}} OrderPage
+ * @typedef {HTMLElement & {requestUpdate(): void, updateComplete: Promise<boolean>, take(order: Order): void, reload(): Promise<void>}} OrderPage
  */
 
 /** Pays a reservation, or what a changed order costs more, by card on the order's page. */
@@ -95,15 +95,19 @@ export class DifferenceTill {
     try {
       const number = this.cards ? await this.cards.token() : typed.replaceAll(' ', '');
       const path = `/v1/events/${encodeURIComponent(order.event)}/orders/${encodeURIComponent(order.order)}/payment`;
-      const body = { key: pageKey(), card: { number } };
+      // Staff may have changed the order since it was shown, and the buyer has agreed only to this amount.
+      const body = { key: pageKey(), card: { number }, amount: balanceOf(order) };
       let now = /** @type {Order} */ (await this.desk.ask('POST', path, this.key, body));
       while (balanceOf(now) > 0) {
         await (now.approval && this.cards ? this.cards.approve(now.approval) : pause(ASK_AGAIN_MILLIS));
         now = await this.desk.ask('POST', path, this.key, body);
       }
       this.page.take(now);
-    } catch (error) {
-      this.failure = /** @type {Error} */ (error).message;
+    } catch (/** @type {any} */ error) {
+      if (error.status === 409) {
+        await this.page.reload();
+      }
+      this.failure = error.code === 'ORDER_CORRECTED' ? text('amountChanged') : error.message;
     }
     this.busy = false;
     this.page.requestUpdate();

@@ -62,6 +62,7 @@ export class OrderPage extends LitElement {
     failure: { state: true },
     about: { state: true },
     address: { state: true },
+    cancelRejected: { state: true },
   };
 
   static styles = style;
@@ -82,6 +83,8 @@ export class OrderPage extends LitElement {
     this.paymentUnknown = false;
     this.failure = '';
     this.failures = 0;
+    /** Whether money arrived just before the buyer tried to cancel. */
+    this.cancelRejected = false;
     this.calledOff = new CalledOff(this);
   }
 
@@ -152,8 +155,20 @@ export class OrderPage extends LitElement {
       this.failure = this.known ? '' : text('unreachable');
     }
     if (again > 0 && this.isConnected) {
+      clearTimeout(this.next);
       this.next = setTimeout(() => this.look(), again);
     }
+  }
+
+  /** For when a rejection shows that the page is out of date. */
+  reload() {
+    clearTimeout(this.next);
+    return this.look();
+  }
+
+  async explainRejectedCancellation() {
+    await this.reload();
+    this.cancelRejected = true;
   }
 
   /** The key is wrong, or was withdrawn, perhaps while the page was open or its buyer was at the bank. */
@@ -253,6 +268,7 @@ export class OrderPage extends LitElement {
       ${this.about && !this.tickets?.tickets.length && known.lines.every(({ event }) => event === this.event) ? html`<p class="event" id="when">${summaryOf(this.about.show)}</p>` : nothing}
       <div class="state ${booked ? 'good' : 'warn'} ${known.state === 'captured' && !isChanged(known) ? 'paid' : ''}" role="status"><b id="state">${booked && this.returned ? text('going') : title}</b>
         ${passedOn ? nothing : html`<p>${means}</p>`}${left > 0 ? html`<p>${text('leftToPay', { time: countdown(left) })}</p>` : nothing}</div>
+      ${this.cancelRejected && GOOD.has(known.state) ? html`<p id="not-cancelled" role="alert">${text('cancelAfterPayment')}</p>` : nothing}
       ${booked && this.address ? html`<p class="event" id="mailed">${text('mailedTickets', { address: this.address })}</p>` : nothing}
       ${(known.paymentMethod || this.returned) && ['open', 'failed'].includes(known.state) ? this.renderRetry(known) : nothing}
       ${this.calledOff.render()} ${this.renderResold(known)}
@@ -270,7 +286,8 @@ export class OrderPage extends LitElement {
     return html`${deposit > 0 ? html`<p id="deposit">${text('depositPaid', { paid: price(deposit), price: price(balanceOf(known)) })}</p>` : nothing}
       ${this.till?.render(known)}
       <pay-instructions .event=${this.event} .order=${this.order} .amount=${balanceOf(known)}></pay-instructions>
-      ${this.key && deposit === 0 ? html`<reservation-cancel .order=${known} .key=${this.key} @cancelled=${({ detail }) => this.take(detail)}></reservation-cancel>` : nothing}`;
+      ${this.key && deposit === 0 ? html`<reservation-cancel .order=${known} .key=${this.key} @cancelled=${({ detail }) => this.take(detail)}
+        @rejected=${this.explainRejectedCancellation}></reservation-cancel>` : nothing}`;
   }
 
   renderRetry({ event, state }) {

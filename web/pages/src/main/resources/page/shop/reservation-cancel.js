@@ -5,7 +5,7 @@ import { textsOf } from './texts.js';
 
 const text = textsOf('order');
 
-/** Lets a buyer cancel an unpaid reservation. It fires `cancelled` with the order. */
+/** Lets a buyer cancel an unpaid reservation. It fires `cancelled` with the order, or `rejected` if money has arrived meanwhile. */
 export class ReservationCancel extends LitElement {
   static properties = { order: { attribute: false }, key: { attribute: false }, failed: { state: true } };
 
@@ -27,10 +27,16 @@ export class ReservationCancel extends LitElement {
   async cancel() {
     const { event, order, key } = this.order;
     const path = `/v1/events/${encodeURIComponent(event)}/orders/${encodeURIComponent(order)}/withdrawal`;
-    const detail = await new Desk(location.origin, () => null).ask('POST', path, this.key, { key }).catch(() => null);
-    this.failed = !detail;
-    if (detail) {
+    this.failed = false;
+    try {
+      const detail = await new Desk(location.origin, () => null).ask('POST', path, this.key, { key });
       this.dispatchEvent(new CustomEvent('cancelled', { detail }));
+    } catch (/** @type {any} */ error) {
+      if (error.code === 'ORDER_STEP_NOT_POSSIBLE') {
+        this.dispatchEvent(new CustomEvent('rejected'));
+      } else {
+        this.failed = true;
+      }
     }
   }
 

@@ -73,8 +73,9 @@ export class TicketList extends LitElement {
     for (let tries = 0; this.isConnected && this.about === about && this.corrections === corrections; tries++) {
       const response = await fetchForOffline(`${this.path}?${new URLSearchParams({ after })}`, this.key).catch(() => null);
       const found = response?.ok ? await response.json().catch(() => null) : null;
-      // The first answer was asked for together with the order, which may have been paid or cancelled in between.
-      const outdated = first && found && about && (found.state === 'valid') !== isPaid({ state: about });
+      // The first answer was asked for together with the order, which may have been paid or have ended in between.
+      const outdated = first && found && about
+        && ((found.state === 'valid') !== isPaid({ state: about }) || (found.state === 'unpaid' && about !== 'open'));
       first = false;
       if (outdated) {
         continue;
