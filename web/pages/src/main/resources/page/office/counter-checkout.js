@@ -157,6 +157,19 @@ export class CounterCheckout extends OfficePart {
     }
   }
 
+  /**
+   * A part turns the sale into a reservation, which outlives this page and must not be left without its name.
+   * @param {Order} order
+   */
+  async showChanged(order) {
+    const { buyer } = this;
+    this.order = order;
+    if (order.awaited && (buyer.name || buyer.mail)) {
+      // Not as an attempt, which would make the end of the sale skip saving a name that was corrected meanwhile.
+      await this.desk.put(eventPath(this.event, 'orders', order.order, 'buyer'), buyer).catch((/** @type {Error} */ error) => this.refused(error));
+    }
+  }
+
   get buyer() {
     return { name: this.typed('buyer-name'), mail: this.typed('buyer-mail') };
   }
@@ -192,7 +205,7 @@ export class CounterCheckout extends OfficePart {
       <label>${text('till.buyer')} <input id="buyer-name" maxlength="100" autocomplete="off"></label>
       <label>${text('till.buyerMail')} <input id="buyer-mail" type="email" maxlength="254" autocomplete="off"></label>
       ${this.till ? html`<till-money .desk=${this.desk} .till=${this.till} .order=${order} @paid=${(/** @type {CustomEvent} */ { detail }) => this.finish(detail)}
-        @changed-order=${(/** @type {CustomEvent<Order>} */ { detail }) => (this.order = detail)}></till-money>` : nothing}
+        @changed-order=${(/** @type {CustomEvent<Order>} */ { detail }) => this.showChanged(detail)}></till-money>` : nothing}
       ${this.external && order.state === 'open' ? this.renderExternal(order) : nothing}
       <div class="line">${this.renderWaysOut(order)}</div>`;
   }

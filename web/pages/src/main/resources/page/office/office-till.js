@@ -39,6 +39,7 @@ export class OfficeTill extends OfficePart {
     tills: { state: true },
     counting: { state: true },
     found: { state: true },
+    given: { state: true },
     changing: { state: true },
   };
 
@@ -68,6 +69,8 @@ export class OfficeTill extends OfficePart {
     this.sumsRequests = 0;
     /** An order from elsewhere, to be paid or returned here. @type {Order | null} */
     this.found = null;
+    /** The change that the buyer of that order gets back. */
+    this.given = 0;
     this.changing = false;
     this.memory = new PageMemory('localStorage');
   }
@@ -197,14 +200,16 @@ export class OfficeTill extends OfficePart {
   /** @param {Order | null} order */
   showOrder(order) {
     this.found = order;
+    this.given = 0;
     this.changing = false;
   }
 
-  /** @param {CustomEvent<{order: Order}>} event */
-  settled({ detail: { order } }) {
+  /** @param {CustomEvent<{order: Order, given: number}>} event */
+  settled({ detail: { order, given } }) {
     const returned = (this.found?.refundDue ?? 0) > 0;
     // Who has paid wants the tickets printed next.
     this.showOrder(returned ? null : order);
+    this.given = given;
     this.say(returned ? text('till.returned', { order: order.order }) : text('due.isPaid', { order: order.order }));
   }
 
@@ -266,6 +271,7 @@ export class OfficeTill extends OfficePart {
         <button class="plain small" @click=${() => this.showOrder(null)}>${text('till.leave')}</button></div>
       ${this.changing ? html`<office-correction .desk=${this.desk} .event=${event} .order=${order} @corrected=${show}></office-correction>` : html`
         <p><b>${this.desk.names.evening(event, order.eventName)}</b><br>${linesName(order.lines)}</p>
+        ${this.given > 0 ? html`<p class="notice good" role="status"><span>${text('till.change')} <b id="given">${money(this.given, order.currency, order.currencyDigits)}</b></span></p>` : nothing}
         <till-money .desk=${this.desk} .till=${till} .order=${order} @paid=${this.settled} @changed-order=${show}>
           ${printTickets(eventPath(event, 'orders', order.order, 'tickets'), order.lines, 'button')}
           <button class="plain" id="change" @click=${() => (this.changing = true)}>${text('till.changeAsk')}</button></till-money>`}</section>`;
