@@ -3,8 +3,8 @@
 /** @typedef {import('./seat-words.js').Line & {ticketType: string, ticketTypeName: string, category: string, price: number, fee: number, total: number}} Line */
 /**
  * @typedef {{order: string, state: string, event: string, lines: Line[], total: number, currency: string, currencyDigits: number, refundDue: number,
- *   corrected?: {times: number, kept: number, owed: number}, eventName?: string, refunded?: number, payment?: string, awaited?: {way: string, until: string, amount?: number},
- *   paymentMethod?: {name: string}}} Order
+ *   corrected?: {times: number, kept: number, owed: number, allowance?: number}, eventName?: string, refunded?: number, payment?: string, awaited?: {way: string, until: string, amount?: number},
+ *   paymentMethod?: {name: string}, failedRefunds?: string[]}} Order
  */
 /** @typedef {{label: string, category: string, quantity: number}} Place */
 /** @typedef {{label: string, quantity: number, ticketType?: string, price?: number}} Taken */
@@ -56,10 +56,27 @@ export function newPlaces(places, returned, prices, asBefore) {
  */
 export function balance(order, returned, cost, kept, allowance) {
   const before = order.refundDue - (order.corrected?.owed ?? 0);
-  const count = (/** @type {Line[]} */ lines) => lines.reduce((sum, { quantity }) => sum + quantity, 0);
   if (cost === 0 && count(returned) === count(order.lines)) {
     // The order ends: its own fee goes back, too, and what was kept before stays.
     return before + order.total - (order.corrected?.kept ?? 0) - kept;
   }
   return before + returned.reduce((sum, { quantity, price, fee }) => sum + quantity * (price + fee), 0) - cost - kept + allowance;
+}
+
+/**
+ * Whether the refund may be less than {@link balance} says. Goodwill that exceeds what is left in its date counts towards it, and the order does not
+ * tell that date.
+ * @param {Order} order
+ * @param {Line[]} returned
+ * @param {string} destination the event of the new places; empty without any
+ */
+export function mayOffsetGoodwill({ lines, corrected }, returned, destination) {
+  const ends = !destination && count(returned) === count(lines);
+  const countIn = (/** @type {Line[]} */ some, /** @type {unknown} */ event) => count(some.filter((line) => line.event === event));
+  return Boolean(corrected?.allowance) && !ends && returned.some(({ event }) => event !== destination && countIn(returned, event) === countIn(lines, event));
+}
+
+/** @param {Line[]} lines */
+function count(lines) {
+  return lines.reduce((sum, { quantity }) => sum + quantity, 0);
 }

@@ -1,9 +1,9 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
-import { RefundWatch, manualRefundText } from './refund-status.js';
+import { RefundWatch, manualRefundText, splitRefund, splitRefundText } from './refund-status.js';
 import './seatkeeper-map.js';
-import { balance, newPlaces } from './correction-money.js';
+import { balance, mayOffsetGoodwill, newPlaces } from './correction-money.js';
 import { groupBy } from './group-by.js';
 import { AREA } from './map-chart.js';
 import { OfficeChoice } from './office-choice.js';
@@ -146,8 +146,10 @@ export class OfficeCorrection extends OfficePart {
     const { status } = this.refund;
     const refundDue = status ? status.refundDue - (status.underWay ?? 0) : order.refundDue;
     const back = balance({ ...order, refundDue }, returned, cost, kept, allowance);
-    const refundable = back > 0 && Boolean(status?.automatic);
-    return { returned, fields, taken, mixed, kept, allowance, back, refundable, refunds: refundable && this.refundNow };
+    const upTo = back > 0 && mayOffsetGoodwill(order, returned, taken.length > 0 ? this.where : '');
+    const split = splitRefund(order, status, back);
+    const refundable = split.automatic > 0;
+    return { returned, fields, taken, mixed, kept, allowance, back, upTo, split, refundable, refunds: refundable && this.refundNow };
   }
 
   /** @param {Event} event */
@@ -220,7 +222,7 @@ export class OfficeCorrection extends OfficePart {
       ${nothingYet ? nothing : html`<p class="notice ${wish.back < 0 || !clear ? 'warn' : ''}" id="outcome" role="status">${
         order.awaited ? reservationOutcome(order, wish.back, price) : clear ? outcome(wish, price, manualRefundText(order, status)) : text('amountUnclear')}</p>`}
       <div class="line"><button class="go" id="correct" ?disabled=${this.busy || nothingYet || !clear}>${
-        wish.refunds && !nothingYet ? text('changeAndRefund', { amount: price(wish.back) }) : text('changeNow')}</button>
+        wish.refunds && !nothingYet ? refundLabel(wish.upTo, price(wish.split.automatic)) : text('changeNow')}</button>
         <button type="button" class="plain" ?disabled=${this.busy} @click=${() => this.tell('corrected', null)}>${text('leaveIt')}</button></div></form>`;
   }
 
@@ -301,14 +303,24 @@ function describe(ticket) {
 }
 
 /**
- * @param {{back: number, kept: number, refundable: boolean, refunds: boolean}} wish
+ * @param {boolean} upTo
+ * @param {string} amount
+ */
+function refundLabel(upTo, amount) {
+  return upTo ? text('changeAndRefundUpTo', { amount }) : text('changeAndRefund', { amount });
+}
+
+/**
+ * @param {{back: number, kept: number, upTo: boolean, split: import('./refund-status.js').RefundSplit, refundable: boolean, refunds: boolean}} wish
  * @param {(amount: number) => string} price
  * @param {string} manual the advice if the provider cannot refund
  */
-function outcome({ back, kept, refundable, refunds }, price, manual) {
+function outcome({ back, kept, upTo, split, refundable, refunds }, price, manual) {
   const amount = price(Math.abs(back));
+  const exact = refunds ? text('goesBack', { amount }) : back > 0 ? text('becomesDue', { amount }) : back < 0 ? text('isOwed', { amount }) : text('evenMoney');
   return [
-    refunds ? text('goesBack', { amount }) : back > 0 ? text('becomesDue', { amount }) : back < 0 ? text('isOwed', { amount }) : text('evenMoney'),
+    upTo ? text('refundUpTo', { amount }) : exact,
+    refunds && splitRefundText(split, price),
     kept > 0 && text('isKept', { amount: price(kept) }),
     back > 0 && !refundable && manual,
   ].filter(Boolean).join(' ');

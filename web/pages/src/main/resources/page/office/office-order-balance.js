@@ -7,9 +7,10 @@ import { eventPlace } from './office-places.js';
 import { office } from './office-style.js';
 import { minorUnits } from './office-words.js';
 import { balanceOf, isChanged } from './order-document.js';
-import { paymentName } from './order-payment.js';
+import { partError, paymentName, paymentOutcome } from './order-payment.js';
+import { restText } from './order-refund.js';
 import { pricesOf } from './order-state.js';
-import { manualRefundText } from './refund-status.js';
+import { manualRefundText, splitRefund, splitRefundText } from './refund-status.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('orders');
@@ -17,7 +18,7 @@ const moneyText = textsOf('money');
 
 /** @typedef {import('./order-state.js').Order} Order */
 
-/** Settles the money that is outstanding on an order, in either direction. Fires `settled` with the order. */
+/** Settles the money that is outstanding on an order, in either direction. Fires `settled` with the order, or `outdated` if it must be read again. */
 export class OfficeOrderBalance extends OfficePart {
   static properties = { order: { attribute: false }, refund: { attribute: false }, event: {}, zone: {} };
 
@@ -43,23 +44,40 @@ export class OfficeOrderBalance extends OfficePart {
   /**
    * @param {string} step
    * @param {object} body
-   * @param {string} message for when no refund remains due
+   * @param {(changed: Order) => [words: string, tone: string]} outcome
    */
-  submit(step, body, message) {
+  submit(step, body, outcome) {
     const { order } = this.order;
     return this.attempt(async () => {
-      const changed = await this.once.ask([step, body], (/** @type {string} */ key) => this.desk.post(eventPath(this.event, 'orders', order, step), body, key))
-        .catch((/** @type {any} */ error) => (error.code === 'REFUND_UNDER_WAY' ? null : Promise.reject(error)));
-      if (!changed) {
-        this.say(text('refundUnderWay'));
-        this.tell('settled', { ...this.order });
-        return;
+      try {
+        const changed = await this.once.ask([step, body], (/** @type {string} */ key) => this.desk.post(eventPath(this.event, 'orders', order, step), body, key));
+        this.renderRoot.querySelectorAll('form').forEach((form) => form.reset());
+        this.say(...outcome(changed));
+        this.tell('attention-changed', null);
+        this.tell('settled', changed);
+      } catch (/** @type {any} */ error) {
+        if (error.code === 'REFUND_UNDER_WAY') {
+          this.say(text('refundUnderWay'));
+          this.tell('settled', { ...this.order });
+        } else if (error.code === 'PAYMENT_DIFFERS' && this.order.awaited) {
+          this.say(moneyText('due.differs', { order }), 'warn');
+          this.tell('outdated', null);
+        } else {
+          throw error;
+        }
       }
-      this.renderRoot.querySelectorAll('form').forEach((form) => form.reset());
-      this.say(changed.refundDue > 0 ? text('stillDue', { order }) : message, changed.refundDue > 0 ? 'warn' : 'good');
-      this.tell('attention-changed', null);
-      this.tell('settled', changed);
     });
+  }
+
+  /** The amount on the screen is what the clerk has compared with the money, even if a colleague has taken some since. */
+  markAsPaid() {
+    const { order, payment } = this.order;
+    this.submit('payments', { payment, amount: balanceOf(this.order) }, (changed) => paymentOutcome(changed, text('markedAsPaid', { order })));
+  }
+
+  issueRefund() {
+    this.submit('refund', {}, (changed) => (changed.refundDue > 0
+      ? [`${text('stillDue', { order: changed.order })} ${restText(changed, changed.refundDue)}`, 'warn'] : [text('refunded', { order: changed.order }), 'good']));
   }
 
   /** @param {string} selector */
@@ -75,7 +93,8 @@ export class OfficeOrderBalance extends OfficePart {
     const most = Math.min(due, this.order.refundDue - (this.refund?.underWay ?? 0));
     const amount = this.typed('#refund-amount') === '' ? most : minorUnits(this.typed('#refund-amount'), currencyDigits);
     if (amount > 0 && amount <= most) {
-      this.submit('refunds', { refund: this.typed('#refund-reference'), ...(amount < due || paymentsDue.length > 1 ? { payment, amount } : {}) }, text('noted', { order }));
+      this.submit('refunds', { refund: this.typed('#refund-reference'), ...(amount < due || paymentsDue.length > 1 ? { payment, amount } : {}) },
+        (changed) => (changed.refundDue > 0 ? [text('stillDue', { order }), 'warn'] : [text('noted', { order }), 'good']));
     } else {
       this.say(text('amountUpTo', { amount: pricesOf(this.order)(most) }), 'warn');
     }
@@ -85,18 +104,18 @@ export class OfficeOrderBalance extends OfficePart {
   recordPayment(submit) {
     submit.preventDefault();
     const { order, corrected } = this.order;
-    this.submit('payments', { payment: this.typed('#paid-reference'), amount: corrected?.owed }, text('paidNoted', { order }));
+    this.submit('payments', { payment: this.typed('#paid-reference'), amount: corrected?.owed }, (changed) => paymentOutcome(changed, text('paidNoted', { order })));
   }
 
   /** @param {SubmitEvent} submit */
   recordPart(submit) {
     submit.preventDefault();
     const { order, payment, currencyDigits } = this.order;
-    const amount = minorUnits(this.typed('#part-amount'), currencyDigits);
-    if (amount > 0) {
-      this.submit('payments', { payment, amount, part: true }, text('paidNoted', { order }));
-    } else {
-      this.say(text('amountUnclear'), 'warn');
+    const field = /** @type {HTMLInputElement} */ (this.renderRoot.querySelector('#part-amount'));
+    const amount = minorUnits(field.value.trim(), currencyDigits);
+    field.setCustomValidity(partError(this.order, amount));
+    if (field.reportValidity()) {
+      this.submit('payments', { payment, amount, part: true }, (changed) => paymentOutcome(changed, text('paidNoted', { order }), true));
     }
   }
 
@@ -108,12 +127,13 @@ export class OfficeOrderBalance extends OfficePart {
 
   /** A changed reservation needs the amount received, which the list of payments asks for. */
   renderReservation() {
-    const { order, payment, currency } = this.order;
+    const { currency } = this.order;
     return html`<div class="line ends"><h3>${text('isToPay', { money: pricesOf(this.order)(balanceOf(this.order)) })}</h3>
         ${isChanged(this.order) ? html`<a class="button go" href="#/payments">${text('markAsPaid')}</a>` : html`<button class="go" id="mark-paid" ?disabled=${this.busy}
-          @click=${() => this.submit('payments', { payment }, text('markedAsPaid', { order }))}>${text('markAsPaid')}</button>`}</div>
+          @click=${this.markAsPaid}>${text('markAsPaid')}</button>`}</div>
       <details><summary id="part-paid">${text('recordPart')}</summary><form class="line" @submit=${this.recordPart}>
-        <label class="grow">${moneyText('due.received', { currency })} <input id="part-amount" required inputmode="decimal" autocomplete="off"></label>
+        <label class="grow">${moneyText('due.received', { currency })} <input id="part-amount" required inputmode="decimal" autocomplete="off"
+          @input=${(/** @type {any} */ { target }) => target.setCustomValidity('')}></label>
         <button class="plain low" id="record-part" ?disabled=${this.busy}>${text('notePayment')}</button> ${this.renderCounterLink()}</form></details>
       <office-extension .desk=${this.desk} .order=${this.order} .zone=${this.zone}
         @extended=${(/** @type {CustomEvent} */ { detail }) => this.tell('settled', detail)}></office-extension>`;
@@ -123,20 +143,19 @@ export class OfficeOrderBalance extends OfficePart {
     if (!this.refund) {
       return html`<p class="hint">${text('moment')}</p>`;
     }
-    const { refundDue, underWay, automatic } = this.refund;
+    const { refundDue, underWay } = this.refund;
     const left = refundDue - (underWay ?? 0);
     return html`${underWay ? html`<div id="under-way"><h3>${text('refundUnderWay')}</h3>
         <p>${text('refundUnderWayMeans', { amount: pricesOf(this.order)(underWay) })}</p></div>` : nothing}
       ${underWay === undefined ? html`<p class="notice warn">${text('refundUnknown')}</p>` : nothing}
-      ${left > 0 ? this.renderRefundDue(left, automatic) : nothing}`;
+      ${left > 0 ? this.renderRefundDue(left) : nothing}`;
   }
 
-  /**
-   * @param {number} refundDue without what is under way
-   * @param {boolean} byProvider
-   */
-  renderRefundDue(refundDue, byProvider) {
-    const { order, paymentsDue, failedRefunds } = this.order;
+  /** @param {number} refundDue without what is under way */
+  renderRefundDue(refundDue) {
+    const { paymentsDue, failedRefunds } = this.order;
+    const split = splitRefund(this.order, this.refund, refundDue);
+    const byProvider = split.automatic > 0;
     const form = html`<form class="line" @submit=${this.recordRefund}>
       <label class="grow">${text('refundReference')} <small>${text('returnedHint')}</small><input id="refund-reference" required maxlength="128" autocomplete="off"></label>
       ${paymentsDue.length > 1 ? html`<label class="low">${text('payment')} <select id="refund-payment">
@@ -144,8 +163,10 @@ export class OfficeOrderBalance extends OfficePart {
       <label>${text('amount')} <small>${text('amountHint')}</small><input id="refund-amount" inputmode="decimal" autocomplete="off" size="8"></label>
       <button class="plain low" ?disabled=${this.busy}>${text('note')}</button> ${this.renderCounterLink()}</form>`;
     return html`<div class="line ends"><div><h3>${text('toReturn', { money: pricesOf(this.order)(refundDue) })}</h3>
-          ${failedRefunds ? html`<p id="came-back">${text('cameBackMeans')}</p>` : html`<p>${byProvider ? text('notRefundedYet') : manualRefundText(this.order, this.refund)}</p>`}</div>
-        ${byProvider ? html`<button class="go" id="refund" ?disabled=${this.busy} @click=${() => this.submit('refund', {}, text('refunded', { order }))}>${text('returnMoney')}</button>` : nothing}</div>
+          ${failedRefunds ? html`<p id="came-back">${text('cameBackMeans')}</p>` : html`<p>${
+            byProvider ? splitRefundText(split, pricesOf(this.order)) || text('notRefundedYet') : manualRefundText(this.order, this.refund)}</p>`}</div>
+        ${byProvider ? html`<button class="go" id="refund" ?disabled=${this.busy} @click=${this.issueRefund}>${
+          split.manual > 0 ? text('returnPart', { amount: pricesOf(this.order)(split.automatic) }) : text('returnMoney')}</button>` : nothing}</div>
       ${byProvider ? html`<details><summary id="refunded-otherwise">${text('returned')}</summary>${form}</details>` : form}`;
   }
 

@@ -2,6 +2,7 @@
 import { css, html, nothing } from 'lit';
 import { actionMenu, menuStyle } from './action-menu.js';
 import { receiptLink } from './link-key.js';
+import './office-another-payment.js';
 import { renderUnknown } from './office-booking.js';
 import './office-buyer.js';
 import './office-correction.js';
@@ -13,13 +14,12 @@ import { OfficePart, pill } from './office-part.js';
 import { eventPlace } from './office-places.js';
 import { office } from './office-style.js';
 import { readOpenClaims } from './open-claims.js';
-import { depositOf } from './order-document.js';
 import { movementStyle, readLedger, renderLedger } from './order-movements.js';
-import { paymentStyle, renderPayment } from './order-payment.js';
+import { hasHadMoney, paymentStyle, renderPayment } from './order-payment.js';
 import { cancelOrder } from './order-refund.js';
 import { allTickets, hasTickets, orderBadge, pricesOf } from './order-state.js';
 import { eveningOf } from './order-table.js';
-import { RefundWatch, manualRefundText } from './refund-status.js';
+import { RefundWatch, cancellationRefund, manualRefundText, splitRefund, splitRefundText } from './refund-status.js';
 import { linesName } from './seat-words.js';
 import { textsOf } from './texts.js';
 import { printTickets } from './till-printer.js';
@@ -145,7 +145,7 @@ export class OfficeOrder extends OfficePart {
 
   /** @param {boolean} refunds */
   cancel(refunds) {
-    return this.attempt(async () => this.load(await cancelOrder(this, { event: this.event, order: this.reference }, refunds)));
+    return this.attempt(async () => this.load(await cancelOrder(this, { event: this.event, order: this.reference, refunded: this.order?.refunded }, refunds)));
   }
 
   considerErasure() {
@@ -221,13 +221,16 @@ export class OfficeOrder extends OfficePart {
     const { desk, event, zone, buyer, tickets, ledger } = this;
     const outstanding = order.awaited || order.refundDue > 0 || order.corrected?.owed;
     return html`${this.editable && outstanding ? html`<office-order-balance .desk=${desk} .event=${event} .zone=${zone} .order=${order}
-        .refund=${this.refund.status} @settled=${(/** @type {CustomEvent<Order>} */ { detail }) => this.load(detail)}></office-order-balance>` : nothing}
+        .refund=${this.refund.status} @settled=${(/** @type {CustomEvent<Order>} */ { detail }) => this.load(detail)}
+        @outdated=${() => this.load()}></office-order-balance>` : nothing}
       <div class="stack parts">
         ${buyer ? html`<office-buyer .desk=${desk} .zone=${zone} .order=${order} .buyer=${buyer} .deleted=${this.deleted} @buyer-changed=${() => this.load()}></office-buyer>` : nothing}
         <div class="stack">
           <office-order-tickets .desk=${desk} .event=${event} .order=${order} .buyer=${buyer} .tickets=${tickets} .changeable=${changeable && !this.deleted}
             @resale=${() => this.load()} @refund-ticket=${(/** @type {CustomEvent<import('./order-state.js').Ticket>} */ { detail }) => (this.returning = detail)}></office-order-tickets>
           ${renderPayment(order, zone)} ${renderLedger(order, ledger, zone)}
+          ${this.editable && hasHadMoney(order) ? html`<office-another-payment .desk=${desk} .event=${event} .order=${order}
+            @settled=${(/** @type {CustomEvent<Order>} */ { detail }) => this.load(detail)}></office-another-payment>` : nothing}
           ${this.past ? nothing : html`<office-order-timeline .desk=${desk} .zone=${zone} .order=${order} .buyer=${buyer} .tickets=${tickets}
             .movements=${ledger?.movements ?? []}></office-order-timeline>`}</div></div>`;
   }
@@ -252,14 +255,15 @@ export class OfficeOrder extends OfficePart {
 
   /** @param {Order} order */
   renderCancellation(order) {
-    const { total, refundDue, corrected } = order;
     const { status } = this.refund;
-    const refund = order.state === 'captured' ? total + refundDue - (status?.underWay ?? 0) - (corrected?.owed ?? 0) - (corrected?.kept ?? 0) : depositOf(order);
+    const refund = cancellationRefund(order, status);
     const amount = pricesOf(order)(refund);
-    const automatic = refund > 0 && status?.automatic;
+    const split = splitRefund(order, status, refund);
+    const automatic = split.automatic > 0;
     return html`<dialog id="cancellation" aria-labelledby="cancelling"><form method="dialog" class="stack"><h2 id="cancelling">${text('cancelSure')}</h2>
       <p><b>${this.desk.names.evening(eveningOf(order))}</b><br>${linesName(order.lines)}</p>
-      <p>${text('cancelMeans')} ${automatic ? text('goesBack', { amount }) : refund > 0 ? `${text('becomesDue', { amount })} ${manualRefundText(order, status)}` : ''}</p>
+      <p>${text('cancelMeans')} ${automatic ? splitRefundText(split, pricesOf(order)) || text('goesBack', { amount })
+        : refund > 0 ? `${text('becomesDue', { amount })} ${manualRefundText(order, status)}` : ''}</p>
       <div class="stack tight">${automatic ? html`<button class="stop" id="cancel-refund" @click=${() => this.cancel(true)}>${text('cancelRefund')}</button>` : nothing}
         <button class=${automatic ? 'plain' : 'stop'} id="cancel-only" @click=${() => this.cancel(false)}>${automatic ? text('cancelRefundLater') : text('cancel')}</button>
         <button class="plain" autofocus>${text('keep')}</button></div></form></dialog>`;

@@ -1,11 +1,15 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
+import { anotherPaymentLink } from './office-another-payment.js';
 import { WishOnce, eventPath } from './office-desk.js';
 import { OfficePart, pill } from './office-part.js';
+import { eventPlace } from './office-places.js';
 import { office } from './office-style.js';
 import { ownZone } from './office-time.js';
 import { lasting, majorText, minorUnits, money, orderWords, when } from './office-words.js';
-import { balanceOf, depositOf, isChanged } from './order-document.js';
+import { depositOf, isChanged } from './order-document.js';
+import { findByReference } from './order-lookup.js';
+import { partError, paymentOutcome } from './order-payment.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('money');
@@ -50,6 +54,8 @@ export class OfficePayments extends OfficePart {
     this.more = false;
     /** Names by order. @type {Map<string, string>} */
     this.buyers = new Map();
+    /** Orders with the reference that was searched for, which the list does not have. @type {{event: string, order: string}[]} */
+    this.unlisted = [];
     this.failure = '';
     /** The order for which somebody paid twice, as long as that is asked about. @type {Order | null} */
     this.again = null;
@@ -68,7 +74,10 @@ export class OfficePayments extends OfficePart {
     try {
       const { items, buyers, more } = await this.ofBuyers(search) ?? await this.desk.pages(`/v1/payments-due?limit=${PAGE}${search && `&search=${encodeURIComponent(search)}`}`, this.pages);
       await this.desk.names.learnOf(items);
+      // A reservation leaves the list once a card or a till has paid it, but its transfer can still arrive.
+      const unlisted = items.length === 0 ? await findByReference(this.desk, search) : [];
       if (search === this.search) {
+        this.unlisted = unlisted;
         this.buyers = buyers;
         this.orders = items;
         this.more = more;
@@ -112,7 +121,7 @@ export class OfficePayments extends OfficePart {
    * The money is there. What that means the node says: it may have come too late.
    * @param {Order} order
    * @param {string} payment
-   * @param {number} [amount] in minor units; all that is still to be paid by default
+   * @param {number} [amount] in minor units; the order's price by default
    * @param {boolean} [part] whether the tickets wait for the rest
    */
   paid(order, payment, amount, part = false) {
@@ -120,15 +129,15 @@ export class OfficePayments extends OfficePart {
     this.receiving = null;
     const body = { payment, amount, ...(part && { part }) };
     return this.attempt(async () => {
-      const now = await this.once.ask([order.order, body], (/** @type {string} */ key) => this.desk.post(eventPath(order.event, 'orders', order.order, 'payments'), body, key));
-      const named = (/** @type {number} */ sum) => ({ order: order.order, price: money(sum, now.currency, now.currencyDigits) });
-      if (now.refundDue > 0) {
-        this.say(text('due.toReturn', named(now.refundDue)), 'warn');
-        this.tell('attention-changed', null);
-      } else if (balanceOf(now) > 0) {
-        this.say(text('due.stillOwed', named(balanceOf(now))), part ? 'good' : 'warn');
+      const now = await this.once.ask([order.order, body], (/** @type {string} */ key) => this.desk.post(eventPath(order.event, 'orders', order.order, 'payments'), body, key))
+        .catch((/** @type {any} */ error) => (error.code === 'PAYMENT_DIFFERS' && order.awaited ? null : Promise.reject(error)));
+      if (now) {
+        this.say(...paymentOutcome(now, text('due.isPaid', { order: order.order }), part));
       } else {
-        this.say(text('due.isPaid', { order: order.order }), 'good');
+        this.say(text('due.differs', { order: order.order }), 'warn');
+      }
+      if (now?.refundDue > 0) {
+        this.tell('attention-changed', null);
       }
       await this.load();
     });
@@ -163,9 +172,17 @@ export class OfficePayments extends OfficePart {
         <label class="grow">${text('due.search')} <input id="search" type="search" maxlength="40" autocomplete="off" spellcheck="false" placeholder="K7Q2-9XFD"></label>
         <button class="go low" id="find">${text('due.find')}</button></form>
       <section class="card stack">${orders === null ? html`<p class="hint">${text('moment')}</p>`
-        : orders.length === 0 ? html`<p class="empty">${this.search ? text('due.noneSuch') : text('due.none')}</p>` : this.renderTable(orders)}
+        : orders.length === 0 ? this.renderEmpty() : this.renderTable(orders)}
         ${this.renderMore('more', this.more, () => this.loadMore())}</section>
       ${this.renderTwice()}${this.renderAmount()}</div>`;
+  }
+
+  renderEmpty() {
+    if (this.unlisted.length === 0) {
+      return html`<p class="empty">${this.search ? text('due.noneSuch') : text('due.none')}</p>`;
+    }
+    return this.unlisted.map(({ event, order }) => html`<p class="empty">${text('due.unlisted', { order })}
+      <a class="unlisted" href=${eventPlace(event, 'orders', order)}>${text('due.openOrder')}</a></p>`);
   }
 
   /** @param {Order[]} orders */
@@ -203,9 +220,16 @@ export class OfficePayments extends OfficePart {
     }
     if (awaited || state === 'voided' || state === 'cancelled') {
       return html`<div class="line acts"><button class=${awaited ? 'go small' : 'plain small'} ?disabled=${this.busy} aria-label=${text('due.paidOrder', { order: order.order })}
-        @click=${() => (isChanged(order) ? this.askAmount(order, false) : this.paid(order, payment))}>${awaited ? text('due.paid') : text('due.paidLate')}</button>
+        @click=${() => (isChanged(order) ? this.askAmount(order, false) : this.paid(order, payment, order.total - depositOf(order)))}>${awaited ? text('due.paid') : text('due.paidLate')}</button>
         ${awaited ? html`<button class="plain small part" ?disabled=${this.busy} aria-describedby=${`order-${order.order}`}
           @click=${() => this.askAmount(order, true)}>${text('due.paidPart')}</button>` : nothing}</div>`;
+    }
+    if (state === 'refund-due' || state === 'refunded') {
+      return anotherPaymentLink(order, text('due.paidLate'));
+    }
+    // After parts or a change, only the clerk knows which amount came again.
+    if (state === 'captured' && order.corrected) {
+      return anotherPaymentLink(order, text('due.twice'));
     }
     return state === 'captured' && refundDue === 0
       ? html`<button class="plain small" ?disabled=${this.busy} @click=${() => this.paidTwice(order)}>${text('due.twice')}</button>` : nothing;
@@ -237,7 +261,7 @@ export class OfficePayments extends OfficePart {
     const field = () => /** @type {HTMLInputElement} */ (this.renderRoot.querySelector('#received'));
     const amount = () => minorUnits(field().value, order.currencyDigits);
     const due = majorText(order.total - depositOf(order), order.currencyDigits);
-    const check = () => field().setCustomValidity(amount() > 0 ? '' : text('due.amountInvalid', { example: due }));
+    const check = () => field().setCustomValidity(part ? partError(order, amount()) : amount() > 0 ? '' : text('due.amountInvalid', { example: due }));
     const record = (/** @type {Event} */ event) => {
       event.preventDefault();
       return this.paid(order, order.payment, amount(), part);

@@ -44,6 +44,18 @@ export function onlyMatch({ orders }, query, event) {
 }
 
 /**
+ * The orders, of any event, whose reference is this text.
+ * @param {Desk} desk
+ * @param {string} query
+ * @returns {Promise<Listed[]>}
+ */
+export async function findByReference(desk, query) {
+  // A ticket's number is its order's reference with a suffix.
+  const reference = /^(\w{4}[- ]?\w{4})(?:-\d+)?$/.exec(query)?.[1];
+  return reference ? (await desk.get(`/v1/orders/${encodeURIComponent(reference)}`).catch(emptyIfUnknown)).items : [];
+}
+
+/**
  * @param {Desk} desk
  * @param {string} query
  * @param {string} first
@@ -56,11 +68,9 @@ async function search(desk, query, first) {
   const events = [first, ...byDate(items.flatMap(({ event }) => desk.names.evenings.get(event) ?? [])).map(({ key }) => key)];
   const rank = (/** @type {string} */ event) => (events.includes(event) ? events.indexOf(event) : events.length);
   const buyers = items.toSorted((one, other) => rank(one.event) - rank(other.event));
-  // A ticket's number is its order's reference with a suffix.
-  const reference = /^(\w{4}[- ]?\w{4})(?:-\d+)?$/.exec(query)?.[1];
   /** @type {Listed[]} */
-  const read = buyers.length === 0 && reference
-    ? (await desk.get(`/v1/orders/${encodeURIComponent(reference)}`).catch(emptyIfUnknown)).items
+  const read = buyers.length === 0
+    ? await findByReference(desk, query)
     : await Promise.all(buyers.slice(0, MAX_ORDERS).map(({ event, order }) => desk.get(eventPath(event, 'orders', order)).catch(() => null)));
   const orders = [...new Map(read.filter(Boolean).map((order) => [order.order, order])).values()];
   if (orders.length > 0) {

@@ -11,6 +11,7 @@ import { textsOf } from './texts.js';
 
 const text = textsOf('orders');
 const books = textsOf('books');
+const moneyText = textsOf('money');
 
 const PAID = ['captured', 'refund-due', 'refunded'];
 
@@ -65,6 +66,35 @@ function renderAmounts(order) {
     <tfoot>${row(text('total'), total)} ${paid === total ? nothing : unlessZero(text('paidInAll'), paid)}
       ${unlessZero(text('state.refunded'), -order.refunded)} ${unlessZero(text('toBeReturned'), order.refundDue)}
       ${unlessZero(text('keptOfIt'), (corrected?.kept ?? 0) - keptInTotal)} ${unlessZero(text('stillToPay'), paid > 0 ? balanceOf(order) : 0)}</tfoot></table>`;
+}
+
+/** @param {Order} order */
+export function hasHadMoney(order) {
+  return (PAID.includes(order.state) && Boolean(order.payment)) || depositOf(order) > 0;
+}
+
+/**
+ * What to tell staff who have recorded a payment. Only the response knows, because the page may have been out of date.
+ * @param {Order} after
+ * @param {string} settled for when nothing is due in either direction
+ * @param {boolean} [part] whether staff expect a rest
+ * @returns {[words: string, tone: string]}
+ */
+export function paymentOutcome(after, settled, part = false) {
+  const named = (/** @type {number} */ amount) => ({ order: after.order, price: pricesOf(after)(amount) });
+  if (after.refundDue > 0) {
+    return [moneyText('due.toReturn', named(after.refundDue)), 'warn'];
+  }
+  return balanceOf(after) > 0 ? [moneyText('due.stillOwed', named(balanceOf(after))), part ? 'good' : 'warn'] : [settled, 'good'];
+}
+
+/**
+ * Why a typed amount cannot be a part of what is left to pay; empty if it can.
+ * @param {Parameters<typeof balanceOf>[0] & Parameters<typeof pricesOf>[0]} order
+ * @param {number} amount
+ */
+export function partError(order, amount) {
+  return amount > 0 && amount <= balanceOf(order) ? '' : text('amountUpTo', { amount: pricesOf(order)(balanceOf(order)) });
 }
 
 /**

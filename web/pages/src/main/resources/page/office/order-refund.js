@@ -16,7 +16,7 @@ const REFUND_MILLIS = 60_000;
 /**
  * Returns the changed order, and the reason if a refund is still due. One that is `underWay` needs nothing from staff.
  * @param {import('./office-desk.js').OfficeDesk} desk
- * @param {{event: string, order: string}} before
+ * @param {{event: string, order: string, refunded?: number}} before
  * @param {{step: string, body: object, refunds: boolean, key?: string}} request
  * @returns {Promise<{order: Order, reason: string, underWay?: boolean}>}
  */
@@ -29,19 +29,34 @@ export async function changeOrder(desk, before, { step, body, refunds, key }) {
   }
   try {
     // Only this route says why a refund fails. It never refunds twice.
-    return { order: await desk.post(`${path}/refund`, {}), reason: '' };
+    const after = await desk.post(`${path}/refund`, {});
+    return { order: after, reason: after.refundDue > 0 ? restText(after, after.refundDue) : '' };
   } catch (/** @type {any} */ error) {
     if (error.status === undefined) {
       throw error;
     }
     if (error.code === 'REFUND_UNDER_WAY') {
-      return { order, reason: `${text('refundUnderWay')}.`, underWay: true };
+      const { refundDue, underWay } = await readRefundStatus(desk, order);
+      const rest = underWay ? refundDue - underWay : 0;
+      return { order, reason: `${text('refundUnderWay')}. ${rest > 0 ? restText(order, rest) : ''}`.trim(), underWay: rest === 0 };
+    }
+    if (error.code === 'PAYMENT_ELSEWHERE' && order.refunded > (before.refunded ?? 0)) {
+      // The provider has refunded its part of an order that was paid in several ways.
+      return { order, reason: restText(order, order.refundDue) };
     }
     if (error.code === 'PROVIDER_SILENT') {
       return { order, reason: text('refundRetried') };
     }
     return error.code === 'REFUND_NOT_DUE' ? { order: await desk.get(path), reason: '' } : { order, reason: error.message };
   }
+}
+
+/**
+ * @param {Order} order
+ * @param {number} rest what the provider does not refund
+ */
+export function restText(order, rest) {
+  return text('refundRest', { amount: pricesOf(order)(rest) });
 }
 
 /**
@@ -64,7 +79,7 @@ export function correctionMessage(before, after) {
 /**
  * Cancels an order, says what became of its money, and returns it.
  * @param {import('./office-part.js').OfficePart} part
- * @param {{event: string, order: string}} before
+ * @param {{event: string, order: string, refunded?: number}} before
  * @param {boolean} refunds
  */
 export async function cancelOrder(part, before, refunds) {

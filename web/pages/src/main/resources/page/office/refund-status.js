@@ -1,5 +1,6 @@
 // @ts-check
 import { eventPath } from './office-desk.js';
+import { depositOf } from './order-document.js';
 import { textsOf } from './texts.js';
 
 /** Who must make an order's refund. The node decides that, and only the provider knows of pending refunds. */
@@ -10,7 +11,8 @@ const text = textsOf('orders');
 const POLL_MILLIS = 60_000;
 
 /**
- * @typedef {{automatic: boolean, obstacle?: string, refundDue: number, underWay?: number}} RefundStatus
+ * @typedef {{automatic: boolean, obstacle?: string, refundDue: number, underWay?: number, payments?: {left: number, automatic: boolean}[]}} RefundStatus
+ * @typedef {{automatic: number, manual: number}} RefundSplit what the provider refunds, and what staff repay themselves
  * @typedef {{event: string, order: string, state: string, refundDue: number, refunded?: number, failedRefunds?: string[], paymentMethod?: {name: string}}} Order
  */
 
@@ -40,6 +42,52 @@ export function refundKey({ event, order, state, refundDue, refunded, failedRefu
  */
 export function manualRefundText({ paymentMethod }, status) {
   return paymentMethod && status?.obstacle === 'REFUND_PERIOD_ENDED' ? text('refundPeriodEnded', { method: paymentMethod.name }) : text('refundYourself');
+}
+
+/**
+ * Divides a refund among the order's payments, the earliest first, as the node will.
+ * @param {{failedRefunds?: string[]}} order
+ * @param {RefundStatus | null} status
+ * @param {number} amount including what is due already, but not what is under way
+ * @returns {RefundSplit}
+ */
+export function splitRefund({ failedRefunds }, status, amount) {
+  const total = Math.max(0, amount);
+  if (!status?.payments || failedRefunds) {
+    return status?.automatic ? { automatic: total, manual: 0 } : { automatic: 0, manual: total };
+  }
+  // A pending refund has not left its payment yet.
+  const underWay = status.underWay ?? 0;
+  let rest = total + underWay;
+  let byProvider = -underWay;
+  for (const { left, automatic } of status.payments) {
+    const share = Math.min(rest, left);
+    byProvider += automatic ? share : 0;
+    rest -= share;
+  }
+  // What is due may be a duplicate payment, which is not refunded from the earliest one.
+  const most = status.automatic ? total : total - (status.refundDue - underWay);
+  const automatic = Math.max(0, Math.min(byProvider, most));
+  return { automatic, manual: total - automatic };
+}
+
+/**
+ * Says who refunds what; empty unless the provider and staff each have a part.
+ * @param {RefundSplit} split
+ * @param {(amount: number) => string} price
+ */
+export function splitRefundText({ automatic, manual }, price) {
+  return automatic > 0 && manual > 0 ? `${text('refundOnlinePart', { amount: price(automatic) })} ${text('refundRest', { amount: price(manual) })}` : '';
+}
+
+/**
+ * What cancelling an order leaves to refund, without what is under way.
+ * @param {{state: string, total: number, refundDue: number, awaited?: {amount?: number}, corrected?: {owed?: number, kept?: number}}} order
+ * @param {RefundStatus | null} status
+ */
+export function cancellationRefund(order, status) {
+  const { state, total, refundDue, corrected } = order;
+  return state === 'captured' ? total + refundDue - (status?.underWay ?? 0) - (corrected?.owed ?? 0) - (corrected?.kept ?? 0) : depositOf(order);
 }
 
 /** A Lit controller with the refund status of its host's order. */

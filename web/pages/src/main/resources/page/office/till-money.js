@@ -7,7 +7,7 @@ import { majorText, minorUnits, number } from './office-words.js';
 import { balanceOf } from './order-document.js';
 import { cancelOrder } from './order-refund.js';
 import { pricesOf } from './order-state.js';
-import { RefundWatch } from './refund-status.js';
+import { RefundWatch, cancellationRefund, splitRefund, splitRefundText } from './refund-status.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('money');
@@ -168,11 +168,17 @@ export class TillMoney extends OfficePart {
     /** @type {HTMLElement | null} */ (this.renderRoot.querySelector('#part'))?.focus();
   }
 
+  /** Who would refund what if the order were cancelled. */
+  get split() {
+    const order = /** @type {Order} */ (this.order);
+    return splitRefund(order, this.refund.status, cancellationRefund(order, this.refund.status));
+  }
+
   /** An online payment goes back through its provider. Any other becomes due, and is paid out here next. */
   cancel() {
     const order = /** @type {Order} */ (this.order);
     return this.attempt(async () => {
-      if (this.refund.status?.automatic) {
+      if (this.split.automatic > 0) {
         this.tell('changed-order', await cancelOrder(this, order, true));
       } else {
         this.tell('changed-order', await this.desk.post(eventPath(order.event, 'orders', order.order, 'cancellation'), {}));
@@ -205,8 +211,10 @@ export class TillMoney extends OfficePart {
         ${status?.refundDue === order.refundDue ? this.renderActs('refunds', false) : nothing}</div>`;
     }
     if (order.state === 'captured' && !order.corrected?.owed) {
+      const split = splitRefundText(this.split, price);
       return html`<div class="stack tight"><p>${text('till.isPaid', { price: price(order.total) })}</p>
-        <div class="line"><slot></slot><button class="stop" id="cancel-to-return" ?disabled=${this.busy || !status} @click=${this.cancel}>${text('till.cancel')}</button></div></div>`;
+        <div class="line"><slot></slot><button class="stop" id="cancel-to-return" ?disabled=${this.busy || !status} @click=${this.cancel}>${text('till.cancel')}</button></div>
+        ${split ? html`<p class="hint" id="split">${text('till.ifCancelled')} ${split}</p>` : nothing}</div>`;
     }
     if (order.state !== 'open' && order.state !== 'captured' && !order.awaited) {
       return html`<p class="notice">${text('till.nothing')}</p>`;
