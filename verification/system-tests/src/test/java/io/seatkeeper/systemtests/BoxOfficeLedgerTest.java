@@ -110,4 +110,146 @@ class BoxOfficeLedgerTest {
         .contains("Deposits for unpaid reservations", "€40.00");
     clerk.checkLayout("office-settlement-deposits");
   }
+
+  private JsonObject current() {
+    return new JsonObject(server.get(path("")));
+  }
+
+  @Test
+  void shouldRecordTheAmountThatWasShownAlthoughAColleagueHasTakenAPart() {
+    server.post(path("/payments"), "{'payment':'colleague','amount':1500,'part':true}");
+
+    clerk.click("#mark-paid");
+
+    clerk.awaitText("A refund of €15.00 is due on " + order);
+    assertThat(new JsonObject(server.get(path("/movements"))).getLong("net")).isEqualTo(10_800);
+  }
+
+  @Test
+  void shouldRecordNothingIfTheAmountThatWasShownHasBecomeTooSmall() {
+    server.post(path("/corrections"), "{'taken':[{'label':'S-A-3','price':3000}]}");
+
+    clerk.click("#mark-paid");
+
+    clerk.awaitText("Nothing was recorded");
+    clerk.awaitText("€83.00 to pay");
+    clerk.assertContent(409);
+  }
+
+  @Test
+  void shouldRejectAPartAboveTheRest() {
+    clerk.fill("#part-amount", "1000");
+    clerk.click("#record-part");
+
+    assertThat(clerk.find("#part-amount").evaluate("field => field.validationMessage"))
+        .isEqualTo("Enter an amount up to €53.00.");
+    clerk.fill("#part-amount", "10");
+    clerk.click("#record-part");
+    clerk.awaitText("€43.00 is still due on " + order);
+  }
+
+  private void payTheRestByCard() {
+    server.post(
+        path("/payment"),
+        "{'key':'%s','card':{'number':'4242424242424242'}}".formatted(current().getString("key")));
+    clerk.page().waitForCondition(() -> current().getString("state").equals("captured"));
+    clerk.page().reload();
+  }
+
+  @Test
+  void shouldRefundTheCardsPartOfACancelledOrderAndNameTheRest() {
+    payTheRestByCard();
+    clerk.click("#order-menu");
+    clerk.click("#cancel");
+    assertThat(clerk.find("#cancellation").innerText())
+        .contains("€53.00 goes back to the card", "Pay back the remaining €40.00 yourself");
+
+    clerk.click("#cancel-refund");
+
+    clerk.find(".told").getByText("Pay back the remaining €40.00 yourself").waitFor();
+    assertThat(current().getLong("refunded")).isEqualTo(5300);
+  }
+
+  @Test
+  void shouldSayWhichPartOfARefundTheProviderIssues() {
+    payTheRestByCard();
+    clerk.click("#change");
+    clerk.find("[name=returned][value=S-A-2]").check();
+    assertThat(clerk.find("#outcome").innerText())
+        .contains("€6.50 goes back to the card", "Pay back the remaining €40.00 yourself");
+    assertThat(clerk.find("#correct").innerText()).isEqualTo("Confirm and refund €6.50");
+    clerk.find("#refund-now").uncheck();
+    clerk.click("#correct");
+
+    clerk.find("office-order-balance").getByText("Pay back the remaining €40.00").waitFor();
+    clerk.checkLayout("office-order-split-refund");
+    clerk.click("#refund:has-text('Issue refund of €6.50')");
+
+    clerk.awaitText("€40.00 to refund");
+    assertThat(current().getLong("refunded")).isEqualTo(650);
+    clerk.assertContent();
+  }
+
+  @Test
+  void shouldRefundTheCardsPartAtTheCounterAndPayOutTheRest() {
+    payTheRestByCard();
+    clerk.go("event/" + show.key() + "/till/" + order);
+    clerk.fill("#till-name", show.key());
+    clerk.click("#open-till");
+    assertThat(clerk.find("#split").innerText()).contains("€53.00 goes back to the card");
+
+    clerk.click("#cancel-to-return");
+
+    assertThat(clerk.find("#to-return").textContent()).isEqualTo("€40.00");
+    assertThat(current().getLong("refunded")).isEqualTo(5300);
+  }
+
+  private void searchAwaitedPayments() {
+    clerk.go("payments");
+    clerk.fill("#search", order);
+    clerk.click("#find");
+  }
+
+  private void recordAnotherPayment(String amount) {
+    clerk.fill("#another-amount", amount);
+    clerk.fill("#another-reference", "statement-12");
+    clerk.checkLayout("office-order-another-payment");
+    clerk.click("#record-another");
+  }
+
+  @Test
+  void shouldRecordATransferThatArrivesAfterACardHasPaid() {
+    payTheRestByCard();
+    searchAwaitedPayments();
+
+    clerk.click("a.unlisted");
+    clerk.click("#another-payment");
+    recordAnotherPayment("53");
+
+    clerk.awaitText("A refund of €53.00 is due on " + order);
+    clerk.assertContent();
+  }
+
+  @Test
+  void shouldAskForTheAmountWhenAnOrderInPartsIsPaidTwice() {
+    clerk.click("#mark-paid");
+    clerk.awaitText("has been marked as paid");
+    searchAwaitedPayments();
+
+    clerk.click("a.another:text-is('Paid twice')");
+    recordAnotherPayment("93");
+
+    clerk.awaitText("A refund of €93.00 is due on " + order);
+  }
+
+  @Test
+  void shouldRecordALatePaymentForAReservationThatEndedWithADeposit() {
+    server.post(path("/cancellation"), "{}");
+    searchAwaitedPayments();
+
+    clerk.click("a.another:text-is('Paid late')");
+    recordAnotherPayment("53");
+
+    clerk.awaitText("A refund of €93.00 is due on " + order);
+  }
 }

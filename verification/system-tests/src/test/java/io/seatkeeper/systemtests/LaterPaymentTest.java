@@ -196,4 +196,27 @@ class LaterPaymentTest {
       clerk.assertContent();
     }
   }
+
+  @Test
+  void shouldRecordTheListedAmountAlthoughAColleagueHasJustTakenAPart() {
+    sell("{" + transfer() + "}");
+    String order = ordered("S-A-1");
+    String payments = show.path("/orders/" + order + "/payments");
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, server)) {
+      clerk.logIn().go("payments");
+      clerk
+          .page()
+          .route(
+              "**" + payments,
+              route -> {
+                server.post(payments, "{'payment':'colleague','amount':1500,'part':true}");
+                route.resume();
+              });
+
+      clerk.click("button[aria-label*='" + order + "']");
+
+      clerk.awaitText("A refund of €15.00 is due on " + order);
+      clerk.assertContent();
+    }
+  }
 }

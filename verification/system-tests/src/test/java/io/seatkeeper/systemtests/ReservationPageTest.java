@@ -3,6 +3,8 @@ package io.seatkeeper.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
 import io.seatkeeper.testsupport.Started;
@@ -96,5 +98,66 @@ class ReservationPageTest {
 
     buyer.find("#iban").waitFor();
     assertThat(buyer.find("#by-card").count()).isZero();
+  }
+
+  /**
+   * Makes a change just before the page's first request to a route, so that no poll can show it.
+   */
+  private void justBefore(String route, Runnable change) {
+    buyer
+        .page()
+        .route(
+            "**" + path + route,
+            request -> {
+              change.run();
+              request.resume();
+            },
+            new Page.RouteOptions().setTimes(1));
+  }
+
+  @Test
+  void shouldChargeNoMoreThanTheButtonSaid() {
+    buyer.page().navigate(order.getString("url"));
+    buyer.click("#by-card");
+    justBefore(
+        "/payment",
+        () -> server.post(path + "/corrections", "{'taken':[{'label':'S-A-3','price':3000}]}"));
+
+    buyer.click("#difference button:has-text('Pay €93.00')");
+
+    buyer.awaitText("The amount to pay has just changed, so this payment was not made.");
+    assertThat(new JsonObject(server.get(path + "/movements")).getLong("net")).isZero();
+    buyer.click("#difference button:has-text('Pay €123.00')");
+    buyer.find("ticket-card").first().waitFor();
+    assertThat(new JsonObject(server.get(path + "/movements")).getLong("net")).isEqualTo(12_300);
+  }
+
+  @Test
+  void shouldExplainThatADepositHasPreventedTheCancellation() {
+    buyer.page().navigate(order.getString("url"));
+    buyer.click("reservation-cancel summary");
+    justBefore("/withdrawal", this::transferForty);
+
+    buyer.click("#cancel-reservation");
+
+    buyer.awaitText("Your reservation was not cancelled, because a payment has arrived for it.");
+    assertThat(buyer.find("#deposit").textContent()).contains("€40.00");
+  }
+
+  @Test
+  void shouldPromiseNoTicketsOnceTheReservationHasEnded() {
+    transferForty();
+    buyer.page().clock().install();
+    buyer.page().navigate(order.getString("url"));
+    buyer.find("#iban").waitFor();
+
+    server.post(path + "/cancellation", "{}");
+    buyer.page().clock().fastForward(10_000);
+
+    Locator tickets = buyer.find("ticket-list");
+    buyer.page().waitForCondition(() -> (boolean) tickets.evaluate("list => list.known !== null"));
+    assertThat(buyer.find("#unpaid").count()).isZero();
+    buyer.click("#receipt");
+    buyer.awaitText("There is no receipt, because this order was free or was never paid in full.");
   }
 }

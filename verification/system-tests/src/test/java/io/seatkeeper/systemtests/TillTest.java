@@ -239,6 +239,35 @@ class TillTest {
   }
 
   @Test
+  void shouldSaveTheBuyerWithTheFirstPart() {
+    clerk.click("#best");
+    clerk.click("#to-pay");
+    clerk.fill("#buyer-name", "Grace Hopper");
+    clerk.click("#in-parts");
+    clerk.fill("#part", "40");
+
+    clerk.page().waitForResponse("**/buyer", () -> clerk.click("#cash"));
+
+    String order =
+        new JsonObject(server.get(show.path("/orders")))
+            .getJsonArray("items")
+            .getJsonObject(0)
+            .getString("order");
+    assertThat(server.get(show.path("/orders/" + order + "/buyer"))).contains("Grace Hopper");
+    clerk.assertContent();
+  }
+
+  @Test
+  void shouldKeepShowingTheChangeForAnOrderThatWasLookedUp() {
+    lookUp(reserve());
+    clerk.fill("#found #received", "50");
+
+    clerk.click("#found #cash");
+
+    assertThat(clerk.find("#found #given").textContent()).isEqualTo("€3.50");
+  }
+
+  @Test
   void shouldTakeAPriceDifferenceInParts() {
     String order = sellTwo();
     server.post(
