@@ -189,7 +189,7 @@ final class CorrectionHandler {
         : null;
   }
 
-  /** Nothing was paid, so nothing can be kept or refunded. */
+  /** No receipt has charged anything yet, so nothing can be kept or given as goodwill. */
   private boolean isAllowedUnpaid(CorrectOrder command, OrderView order) {
     return VersionedFeature.UNPAID_CORRECTIONS.isEnabledAt(state.featureVersion())
         && command.kept() == 0

@@ -118,7 +118,7 @@ public final class ReceiptEndpoints {
       case DEFERRED ->
           "The receipt of order %s will be issued once the seller's details are entered."
               .formatted(receipts.order());
-      case NONE -> "Nothing was paid for order %s.".formatted(receipts.order());
+      case NONE -> "Order %s has no receipt.".formatted(receipts.order());
       case PAID ->
           "Order %s has %d receipts, including corrections."
               .formatted(receipts.order(), receipts.receipts().size());
