@@ -15,6 +15,7 @@ import io.seatkeeper.core.command.OrderCommand.VoidOrder;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.core.order.IssuedFacts;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.TicketPlace;
 import io.seatkeeper.core.outcome.OrderState;
@@ -250,6 +251,26 @@ public final class OrderOperations {
    * @param transfer identifies a transfer; otherwise 0
    */
   public Reply changeTicket(
+      LoadedOrder order, TicketAction action, TicketPlace ticket, long transfer)
+      throws InterruptedException {
+    try {
+      return submitTicketChange(order, action, ticket, transfer);
+    } catch (ProblemException e) {
+      if (!e.problem().is(Rejection.ORDER_CORRECTED)) {
+        throw e;
+      }
+      // Goodwill, such as a refund that the provider has just reported, moves no ticket.
+      LoadedOrder latest = orderService.findLatest(order.event(), order.order().reference());
+      IssuedFacts before = order.order().issued();
+      IssuedFacts now = latest.order().issued();
+      if (before == null || now == null || !before.tickets().equals(now.tickets())) {
+        throw e;
+      }
+      return submitTicketChange(latest, action, ticket, transfer);
+    }
+  }
+
+  private Reply submitTicketChange(
       LoadedOrder order, TicketAction action, TicketPlace ticket, long transfer)
       throws InterruptedException {
     int corrections = order.order().corrections().count();
