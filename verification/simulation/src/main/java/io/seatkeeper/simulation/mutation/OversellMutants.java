@@ -142,10 +142,9 @@ final class OversellMutants {
             List.of(
                 new Edit(
                     "engine/OrderHandler.java",
-                    "transitions.storeAndPublish(next);\n    return new PaymentRecorded(",
-                    "if (next.state().isBooked()) {\n"
-                        + "      transitions.storeAndPublish(next);\n"
-                        + "    }\n"
-                        + "    return new PaymentRecorded("))));
+                    "private Outcome paymentRecorded(OrderView next) {",
+                    "private Outcome paymentRecorded(OrderView next) { if"
+                        + " (!next.state().isBooked()) return new PaymentRecorded(next.reference(),"
+                        + " next.state());"))));
   }
 }
