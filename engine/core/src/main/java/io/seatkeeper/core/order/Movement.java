@@ -19,7 +19,7 @@ public record Movement(
     @Nullable Stamp stamp) {
   private static final String CHARGEBACK_PREFIX = "dispute/";
 
-  /** What happened to the money. */
+  /** The type of a ledger entry. */
   public enum Kind {
     /** A payment that counts towards the order's total. */
     PAYMENT,

@@ -238,7 +238,7 @@ public record OrderView(
     return movements().stream().filter(Movement::isPayment).mapToLong(Movement::amount).sum();
   }
 
-  /** What is left of its {@link #payments} after refunds, in minor units. */
+  /** The sum of its {@link #payments}, net of refunds, in minor units. */
   public long netPaid() {
     return new OrderBalance(this).left();
   }
@@ -288,7 +288,7 @@ public record OrderView(
     return 0;
   }
 
-  /** What is left of a payment after its refunds. */
+  /** A payment's unrefunded amount. */
   public long leftOf(String ofPayment) {
     return amountOf(ofPayment) - explicitLedger().refundedOf(ofPayment);
   }

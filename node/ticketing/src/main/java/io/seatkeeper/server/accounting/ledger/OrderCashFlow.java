@@ -7,7 +7,6 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.accounting.receipts.ReceiptAmounts;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 
@@ -52,15 +51,14 @@ public final class OrderCashFlow {
   }
 
   /**
-   * The movements that had an effect, duplicate payments last. A refund and its reversal cancel
-   * out, unless each has a receipt.
+   * The movements that had an effect. A refund and its reversal cancel out, unless each has a
+   * receipt.
    */
   public static List<Share> effectiveShares(OrderView order) {
     List<String> undone = undoneReferences(order);
     return order.movements().stream()
         .filter(movement -> movement.isPayment() || !undone.contains(movement.reference()))
         .filter(movement -> movement.net() != 0)
-        .sorted(Comparator.comparing(movement -> isOfDuplicate(order, movement)))
         .map(movement -> new Share(movement, movement.net()))
         .toList();
   }

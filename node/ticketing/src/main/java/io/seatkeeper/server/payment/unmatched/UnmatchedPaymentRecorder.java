@@ -114,7 +114,7 @@ public final class UnmatchedPaymentRecorder implements AutoCloseable {
     for (EventArchive.PastEvent event : archive.findDeleted(WorkspaceScope.any(), name.event())) {
       OrderView order = event.order(name.reference());
       if (order != null) {
-        if (!hasRecorded(order, capture.payment)) {
+        if (order.amountOf(capture.payment) == 0) {
           store.add(event.name().workspace(), ofPurgedOrder(capture, order));
         }
         return;
@@ -127,11 +127,6 @@ public final class UnmatchedPaymentRecorder implements AutoCloseable {
           new StoredUnmatchedPayment(
               capture.payment, name.event(), name.reference(), false, null, null, false));
     }
-  }
-
-  private static boolean hasRecorded(OrderView order, String payment) {
-    return (order.wasCaptured() && order.payment().equals(payment))
-        || order.extraPaymentAmount(payment) > 0;
   }
 
   /** What a price difference was when its buyer paid it is not stored. */
