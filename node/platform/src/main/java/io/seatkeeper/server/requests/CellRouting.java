@@ -1,6 +1,7 @@
 package io.seatkeeper.server.requests;
 
 import io.seatkeeper.server.cellcalls.CellResponses;
+import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.route.RouteScope;
 import java.util.List;
 import java.util.Optional;
@@ -77,6 +78,14 @@ public sealed interface CellRouting {
   static CellRouting broadcast() {
     return new Merged((_, responses) -> {
       var _ = responses.requireAll();
+      return ApiResponse.empty(204);
+    });
+  }
+
+  /** The same for something that only some cells have. The others respond with this code. */
+  static CellRouting broadcast(ProblemCode unknownCode) {
+    return new Merged((_, responses) -> {
+      var _ = responses.ignoring(unknownCode).requireAll();
       return ApiResponse.empty(204);
     });
   }

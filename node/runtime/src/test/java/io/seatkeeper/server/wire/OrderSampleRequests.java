@@ -1,9 +1,14 @@
 package io.seatkeeper.server.wire;
 
 import static io.seatkeeper.server.http.TestShop.succeeded;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.StoreDocument;
+import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.http.SavedKeys;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
@@ -11,6 +16,7 @@ import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestWebhook;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +76,21 @@ final class OrderSampleRequests {
     }
   }
 
+  /** The test provider never reports one. */
+  private void storeUnmatchedPayment(String payment) {
+    String name = HexFormat.of().formatHex(WorkspaceKeys.sha256().digest(payment.getBytes(UTF_8)));
+    String json =
+        """
+        {"payment":"%s","event":"gone","order":"LOST","purged":false,"dismissed":false}
+        """
+            .formatted(payment);
+    Bytes document = Bytes.copyOf(json.getBytes(UTF_8));
+    server
+        .shard()
+        .submit(Request.unkeyed(new StoreDocument("main", "unmatched/" + name, 0, document)))
+        .join();
+  }
+
   void each(Taker taker) {
     taker.take("GET", "/v1/currencies", null);
     taker.take("GET", "/v1/events/shop/prices", null);
@@ -84,6 +105,7 @@ final class OrderSampleRequests {
     taker.take("GET", "/v1/events/shop/report.xlsx", null);
     taker.take("GET", "/v1/refunds-due?after=a&limit=5", null);
     taker.take("GET", "/v1/disputes", null);
+    storeUnmatchedPayment("pi_1");
     taker.take("GET", "/v1/unmatched-payments", null);
     taker.take("DELETE", "/v1/unmatched-payments/pi_1", null);
     taker.take("POST", "/v1/payments/webhook", TestWebhook.MESSAGE);

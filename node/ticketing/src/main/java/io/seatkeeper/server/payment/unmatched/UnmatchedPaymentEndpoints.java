@@ -9,6 +9,7 @@ import io.seatkeeper.server.api.bodies.Currencies;
 import io.seatkeeper.server.payment.unmatched.UnmatchedPaymentBodies.StoredUnmatchedPayment;
 import io.seatkeeper.server.payment.unmatched.UnmatchedPaymentBodies.UnmatchedPayment;
 import io.seatkeeper.server.payment.unmatched.UnmatchedPaymentBodies.UnmatchedPayments;
+import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.requests.ApiResponse;
 import io.seatkeeper.server.requests.CellRouting;
 import io.seatkeeper.server.requests.Exchange;
@@ -37,7 +38,7 @@ public record UnmatchedPaymentEndpoints(UnmatchedPaymentStore store, EventDirect
             .returning(200, UnmatchedPayments.class)
             .handle(this::list),
         Route.delete("/v1/unmatched-payments/{payment}", WORKSPACE, SECRET)
-            .routedTo(CellRouting.broadcast())
+            .routedTo(CellRouting.broadcast(ProblemCode.PAYMENT_UNKNOWN))
             .allowing(BOX_OFFICE)
             .replaying(Route.Replay.BY_ENDPOINT)
             .returning(204)

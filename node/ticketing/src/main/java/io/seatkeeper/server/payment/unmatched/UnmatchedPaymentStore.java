@@ -12,6 +12,8 @@ import io.seatkeeper.server.datakinds.DocumentOwner;
 import io.seatkeeper.server.datakinds.Location;
 import io.seatkeeper.server.datakinds.OnGoLive;
 import io.seatkeeper.server.payment.unmatched.UnmatchedPaymentBodies.StoredUnmatchedPayment;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.state.documents.DocumentStore;
 import io.seatkeeper.server.state.documents.DocumentStore.Versioned;
 import java.time.Duration;
@@ -56,6 +58,12 @@ public record UnmatchedPaymentStore(
   }
 
   void dismiss(String workspace, String payment) throws InterruptedException {
+    if (documents.get(workspace, nameOf(payment)).revision() == 0) {
+      throw Problem.of(
+              ProblemCode.PAYMENT_UNKNOWN,
+              "No unmatched payment has this reference. Take it from GET /v1/unmatched-payments.")
+          .toException();
+    }
     documents.replace(workspace, nameOf(payment), StoredUnmatchedPayment::asDismissed);
     long oldestMillis = time.millis() - DISMISSED_RETENTION.toMillis();
     for (Versioned<StoredUnmatchedPayment> document : documents.list(workspace).values()) {
