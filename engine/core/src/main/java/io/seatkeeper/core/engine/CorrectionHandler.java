@@ -403,6 +403,9 @@ final class CorrectionHandler {
                 correctedOrder,
                 event -> resale || left.stream().noneMatch(line -> line.event() == event));
       }
+      if (VersionedFeature.MOVED_GOODWILL.isEnabledAt(state.featureVersion())) {
+        correctedOrder = OrderAccounting.moveGoodwill(correctedOrder, taken);
+      }
       // Only the conversion needs the earlier lines, to number the tickets.
       if (VersionedFeature.TICKET_HOLDERS.isEnabledAt(state.featureVersion())
           && OrderIssuer.factsToKeep(order, state.featureVersion()) == null) {

@@ -186,7 +186,7 @@ final class OrderHandler implements Handler<OrderCommand> {
   }
 
   private RefundCommands refunds() {
-    return new RefundCommands(state.wallMillis(), transitions.stamp());
+    return new RefundCommands(state.featureVersion(), state.wallMillis(), transitions.stamp());
   }
 
   private Outcome paymentRecorded(OrderView next) {

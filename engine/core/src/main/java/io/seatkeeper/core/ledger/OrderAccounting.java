@@ -38,6 +38,22 @@ public final class OrderAccounting {
     return applyCorrection(order, order.lines(), corrections, order.changedWallMillis());
   }
 
+  /** Moves goodwill to the events of new tickets, as far as it exceeds what is left in its own. */
+  public static OrderView moveGoodwill(OrderView order, List<OrderLine> taken) {
+    OrderView next = order;
+    for (int event : order.events()) {
+      for (OrderLine line : taken) {
+        long share = Math.max(0, Math.min(-next.amountIn(event), next.amountIn(line.event())));
+        OrderCorrectionHistory corrections =
+            next.corrections()
+                .withoutGoodwill(share, other -> other == event)
+                .withCorrection(line.event(), -share);
+        next = applyCorrection(next, next.lines(), corrections, next.changedWallMillis());
+      }
+    }
+    return next;
+  }
+
   /** Sets the amount of a corrected order's own payment; at 0 it needs none. */
   public static OrderView withCharge(OrderView order, long amount) {
     long changed = order.changedWallMillis();

@@ -24,11 +24,13 @@ public final class PaymentRecords {
         : paidOrder.withAnnotations(order.annotations().withPaid(stamp));
   }
 
-  /** Records another payment that counts towards the total. */
+  /** Records another payment that counts towards the total. It settles an overdraft first. */
   static OrderView addFurther(OrderView order, Movement payment, long wallMillis) {
     OrderView next =
         order.withLedger(OrderAccounting.correctedLedger(order).with(payment), wallMillis);
-    return payment.stamp() != null && next.state() == OrderState.REFUNDED
+    return payment.stamp() != null
+            && next.state() == OrderState.REFUNDED
+            && payment.amount() > order.overdraft()
         ? next.withPayment(OrderState.REFUND_DUE, wallMillis, next.payment(), "")
         : next;
   }

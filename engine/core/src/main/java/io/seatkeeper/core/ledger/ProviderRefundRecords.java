@@ -7,44 +7,51 @@ import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.Stamp;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
-import java.util.ArrayList;
+import io.seatkeeper.core.version.VersionedFeature;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
  * Records money that has gone back to a buyer at the provider, whether it was due or not. It
  * settles what is due, and the organiser gives up the rest, so that it is never refunded again.
  */
-final class ProviderRefundRecords {
-  private ProviderRefundRecords() {}
-
+record ProviderRefundRecords(int featureVersion, Stamp stamp) {
   /**
    * The refund's share of each payment. A till may have refunded a part of the named payment, so
-   * what that has not left is taken from the order's others.
+   * what that has not left is taken from the order's others. The rest overdraws the named one.
    *
-   * @return empty if the order does not have the payment, or has no money left
+   * @return empty if the order does not have the payment, or can record none of the amount
    */
-  static List<Movement> sharesOf(RecordProviderRefund command, OrderView order, Stamp stamp) {
+  List<Movement> sharesOf(RecordProviderRefund command, OrderView order) {
     List<String> payments = order.payments().stream().map(Movement::payment).toList();
     List<String> sources =
         payments.contains(command.payment())
             ? Stream.concat(Stream.of(command.payment()), payments.stream()).distinct().toList()
             : List.of(command.payment());
-    List<Movement> shares = new ArrayList<>();
+    Map<String, Long> shares = new LinkedHashMap<>();
     long rest = command.amount();
     for (String payment : sources) {
       long share = Math.min(rest, order.leftOf(payment));
-      if (share > 0) {
-        shares.add(Movement.refund(command.refund(), payment, share, stamp));
-        rest -= share;
-      }
+      shares.put(payment, share);
+      rest -= share;
     }
-    return shares;
+    if (VersionedFeature.OVERDRAFTS.isEnabledAt(featureVersion)
+        && payments.contains(command.payment())
+        && order.wasCaptured()
+        && !command.keepsTickets()) {
+      shares.merge(command.payment(), rest, Long::sum);
+    }
+    return shares.entrySet().stream()
+        .filter(share -> share.getValue() > 0)
+        .map(share -> Movement.refund(command.refund(), share.getKey(), share.getValue(), stamp))
+        .toList();
   }
 
   /** The order afterwards. It ends if it loses its last money, and that was not all due. */
-  static OrderView add(RecordProviderRefund command, OrderView order, Stamp stamp) {
-    List<Movement> shares = sharesOf(command, order, stamp);
+  OrderView add(RecordProviderRefund command, OrderView order) {
+    List<Movement> shares = sharesOf(command, order);
     long now = stamp.wallMillis();
     if (order.ledger().duplicatePayments().contains(command.payment())) {
       return RefundRecords.add(order, shares.getFirst(), now);
@@ -54,9 +61,10 @@ final class ProviderRefundRecords {
         order.isPaid()
             && !command.keepsTickets()
             && amount > order.surplus()
-            && amount == order.netPaid();
+            && amount >= order.netPaid();
     OrderView next = ends ? order.withState(OrderState.REFUND_DUE, now) : order;
-    long excess = next.wasCaptured() ? Math.max(0, amount - next.surplus()) : 0;
+    long lost = Math.min(amount, order.netPaid());
+    long excess = next.wasCaptured() ? Math.max(0, lost - next.surplus()) : 0;
     Waiver waiver = next.isPaid() ? new Waiver(excess, 0) : new Waiver(0, excess);
     OrderLedger ledger = next.ledger();
     for (Movement share : shares) {

@@ -18,7 +18,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the commands that record a refund or its reversal, and gives the order after them. */
-public record RefundCommands(long wallMillis, @Nullable Stamp stamp) {
+public record RefundCommands(int featureVersion, long wallMillis, @Nullable Stamp stamp) {
   public @Nullable Outcome check(RecordRefund command, OrderView order) {
     if (order.ledger().reversals().contains(command.refund())) {
       return new RefundRecorded(order.reference());
@@ -54,13 +54,17 @@ public record RefundCommands(long wallMillis, @Nullable Stamp stamp) {
         || hasRefund(order, command.refund())) {
       return new RefundRecorded(order.reference());
     }
-    return ProviderRefundRecords.sharesOf(command, order, Objects.requireNonNull(stamp)).isEmpty()
+    return providerRefunds().sharesOf(command, order).isEmpty()
         ? new Rejected(Rejection.REFUND_NOT_DUE, order.reference())
         : PaymentCommands.checkLedgerLimit(order.ledger().refunds());
   }
 
   public OrderView apply(RecordProviderRefund command, OrderView order) {
-    return ProviderRefundRecords.add(command, order, Objects.requireNonNull(stamp));
+    return providerRefunds().add(command, order);
+  }
+
+  private ProviderRefundRecords providerRefunds() {
+    return new ProviderRefundRecords(featureVersion, Objects.requireNonNull(stamp));
   }
 
   /**

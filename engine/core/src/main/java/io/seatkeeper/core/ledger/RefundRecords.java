@@ -48,13 +48,22 @@ final class RefundRecords {
         return reopened;
       }
     }
-    String settledBy = order.refund().equals(reference) ? "" : order.refund();
+    String settledBy = order.refund().equals(reference) ? successorOf(order) : order.refund();
     OrderView next =
         order
             .withLedger(withReversal(order.ledger(), order, reference, stamp), wallMillis)
             .withPayment(order.state(), wallMillis, order.payment(), settledBy);
     long price = stamp == null ? 0 : restoredPrice(order, reference);
     return price > 0 ? PriceWaivers.undo(next, price) : PaymentRecords.countDeposits(next);
+  }
+
+  /** In an overdrawn order, the latest other refund takes the place of the one that settled it. */
+  private static String successorOf(OrderView order) {
+    return order.refunds().reversed().stream()
+        .map(Movement::reference)
+        .filter(other -> order.overdraft() > 0 && !other.equals(order.refund()))
+        .findFirst()
+        .orElse("");
   }
 
   /** The amount by which the reversal of a chargeback raises the total of an order with tickets. */

@@ -8,6 +8,7 @@ import io.seatkeeper.core.outcome.OrderState;
  *
  * @param open of open orders
  * @param authorised of confirmed orders, as far as they are not paid yet
+ * @param captured kept for tickets, less any overdrafts
  * @param retained retained from returned places
  * @param owed still to be paid for corrected orders
  */

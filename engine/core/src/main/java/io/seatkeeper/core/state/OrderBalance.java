@@ -3,9 +3,12 @@ package io.seatkeeper.core.state;
 import io.seatkeeper.core.order.IssuedFacts;
 import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.order.OrderCorrectionHistory;
+import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.Statement;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * An order's balance, derived from three sums: the amount paid, the amount refunded, and the amount
@@ -16,27 +19,52 @@ import java.util.List;
 final class OrderBalance {
   private final OrderView order;
   private final OrderCorrectionHistory corrections;
-  private final List<Movement> payments;
+
+  /** By payment, the earliest first. */
+  private final Map<String, Long> leftByPayment = new LinkedHashMap<>();
+
+  /** The part of the payments that has gone back. */
   private final long returned;
+
   private final long left;
+  private final long overdraft;
 
   OrderBalance(OrderView order) {
     this.order = order;
     this.corrections = order.corrections();
-    this.payments = order.payments();
-    long leftTotal = 0;
-    long paidTotal = 0;
-    for (Movement payment : payments) {
-      leftTotal += order.leftOf(payment.payment());
-      paidTotal += payment.amount();
+    OrderLedger ledger = order.explicitLedger();
+    long paid = 0;
+    long overdrawn = 0;
+    for (Movement payment : order.payments()) {
+      long rest = payment.amount() - ledger.refundedOf(payment.payment());
+      leftByPayment.put(payment.payment(), Math.max(0, rest));
+      overdrawn += Math.max(0, -rest);
+      paid += payment.amount();
     }
-    this.returned = paidTotal - leftTotal;
+    // What went back beyond one payment is set against the others.
+    long leftTotal = 0;
+    for (Map.Entry<String, Long> entry : leftByPayment.entrySet()) {
+      long share = Math.min(overdrawn, entry.getValue());
+      entry.setValue(entry.getValue() - share);
+      overdrawn -= share;
+      leftTotal += entry.getValue();
+    }
+    this.returned = paid - leftTotal;
     this.left = leftTotal;
+    this.overdraft = overdrawn;
   }
 
   /** The amount paid, less refunds. */
   long left() {
     return left;
+  }
+
+  long leftOf(String payment) {
+    return leftByPayment.getOrDefault(payment, 0L);
+  }
+
+  long overdraft() {
+    return overdraft;
   }
 
   long refundDue() {
@@ -46,9 +74,9 @@ final class OrderBalance {
   /** The refund due on one payment; earlier payments are refunded first. */
   long refundDueOf(String payment) {
     long amountDue = refundDue();
-    for (Movement entry : payments) {
-      long share = Math.min(amountDue, order.leftOf(entry.payment()));
-      if (entry.payment().equals(payment)) {
+    for (Map.Entry<String, Long> entry : leftByPayment.entrySet()) {
+      long share = Math.min(amountDue, entry.getValue());
+      if (entry.getKey().equals(payment)) {
         return share;
       }
       amountDue -= share;
@@ -62,36 +90,46 @@ final class OrderBalance {
 
   /** The amount retained from returned places, which the money covers before any price. */
   long retained() {
-    long fees = order.events().stream().mapToLong(this::feeIn).sum();
+    long fees = order.events().stream().mapToLong(this::retainedIn).sum();
     return Math.min(fees, Math.min(entitlement(), left));
   }
 
-  /** The order's share in one event; the shares of all events add up to its totals. */
+  /**
+   * The order's share in one event; the shares of all events add up to its totals. An overdraft
+   * belongs to the first.
+   */
   EventRevenueView revenueIn(int event) {
     long feesLeft = retained();
     long pricesLeft = Math.min(entitlement(), left) - feesLeft;
+    // Where goodwill has used up an event's fees, they count in the others instead of a price.
+    long displacedFees =
+        Math.max(0, feesLeft - order.events().stream().mapToLong(this::feeIn).sum());
     long out = returned + refundDue();
     long refundLeft = returned;
     EventRevenueView money = EventRevenueView.NONE;
     List<Integer> events = order.events();
     for (int eventNumber : events) {
       boolean last = eventNumber == events.getLast();
-      long fee = Math.min(feeIn(eventNumber), feesLeft);
-      long price = Math.min(entitlementIn(eventNumber) - feeIn(eventNumber), pricesLeft);
+      long room = entitlementIn(eventNumber) - feeIn(eventNumber);
+      long displaced = Math.min(displacedFees, room);
+      long fee = Math.min(feeIn(eventNumber) + displaced, feesLeft);
+      long price = Math.min(room - displaced, pricesLeft);
       long leaves = last ? out : Math.min(out, returnedValueIn(eventNumber));
       long refundShare = Math.min(refundLeft, leaves);
       if (eventNumber == event) {
         long unpaid = order.state().isBooked() ? entitlementIn(eventNumber) - fee - price : 0;
+        long overdrawn = event == order.event() ? overdraft : 0;
         money =
             new EventRevenueView(
                 0,
                 order.isPaid() ? 0 : unpaid,
-                price,
+                price - overdrawn,
                 leaves - refundShare,
-                refundShare,
+                refundShare + overdrawn,
                 fee,
                 order.isPaid() ? unpaid : 0);
       }
+      displacedFees -= displaced;
       feesLeft -= fee;
       pricesLeft -= price;
       out -= leaves;

@@ -5,7 +5,6 @@ import static io.seatkeeper.core.order.IssuedTicket.State.VALID;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.order.IssuedFacts;
 import io.seatkeeper.core.order.IssuedTicket;
-import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.Statement;
 import io.seatkeeper.core.outcome.OrderState;
@@ -109,9 +108,10 @@ public final class OrderInvariants {
     require(
         order.isCorrected() || (order.state() == OrderState.REFUNDED) != order.refund().isEmpty(),
         "orders know their refund");
-    for (Movement movement : order.movements()) {
-      require(order.leftOf(movement.payment()) >= 0, "no payment is refunded twice");
+    for (String duplicate : order.ledger().duplicatePayments()) {
+      require(order.leftOf(duplicate) >= 0, "no duplicate payment is refunded twice");
     }
+    require(!order.state().isBooked() || order.overdraft() == 0, "an overdraft ends its order");
     require(
         order.wasCaptured()
             || order.ledger().deposits().isEmpty()

@@ -206,9 +206,15 @@ public record OrderView(
     }
     List<Movement> deposits = ledger.deposits();
     List<Movement> all = new ArrayList<>(stored);
+    boolean endedUnpaid =
+        !isPaid()
+            && annotations.paid() != null
+            && receipt() == 0
+            && deposits.stream().mapToLong(Movement::amount).sum() + charged() < total;
+    Movement.Kind kind = endedUnpaid ? Movement.Kind.DEPOSIT : Movement.Kind.PAYMENT;
     all.add(
         deposits.isEmpty() ? 0 : stored.indexOf(deposits.getLast()) + 1,
-        Movement.payment(Movement.Kind.PAYMENT, payment, charged(), annotations.paid()));
+        Movement.payment(kind, payment, charged(), annotations.paid()));
     return all;
   }
 
@@ -225,7 +231,7 @@ public record OrderView(
   public OrderLedger explicitLedger() {
     long last =
         state == OrderState.REFUNDED && !isCorrected() ? total - ledger.refundedOf(payment) : 0;
-    return last == 0 ? ledger : ledger.with(Movement.refund(refund, payment, last, null));
+    return last <= 0 ? ledger : ledger.with(Movement.refund(refund, payment, last, null));
   }
 
   /** The captured payments that count towards its total, earliest first. */
@@ -241,6 +247,14 @@ public record OrderView(
   /** The sum of its {@link #payments}, net of refunds, in minor units. */
   public long netPaid() {
     return new OrderBalance(this).left();
+  }
+
+  /**
+   * By how much its refunds and chargebacks exceed its {@link #payments}, because the same money
+   * went back twice. Only an order that has ended can have one.
+   */
+  public long overdraft() {
+    return ledger.isEmpty() ? 0 : new OrderBalance(this).overdraft();
   }
 
   /** The part of {@link #netPaid} that is due for refund. */
@@ -290,7 +304,9 @@ public record OrderView(
 
   /** A payment's unrefunded amount. */
   public long leftOf(String ofPayment) {
-    return amountOf(ofPayment) - explicitLedger().refundedOf(ofPayment);
+    return ledger.duplicatePayments().contains(ofPayment)
+        ? amountOf(ofPayment) - ledger.refundedOf(ofPayment)
+        : new OrderBalance(this).leftOf(ofPayment);
   }
 
   public long refundDueOf(String ofPayment) {

@@ -196,7 +196,13 @@ public enum VersionedFeature {
   PUBLIC_CATEGORIES(34),
 
   /** An open order can be extended more than once, so that it outlasts a provider's outage. */
-  REPEATED_EXTENSIONS(34);
+  REPEATED_EXTENSIONS(34),
+
+  /** A provider's refund or chargeback is recorded in full, even beyond the order's money. */
+  OVERDRAFTS(35),
+
+  /** Goodwill follows the tickets that an exchange moves to another date. */
+  MOVED_GOODWILL(35);
 
   private final int since;
 

@@ -84,6 +84,13 @@ final class PartPaymentTest {
   }
 
   @Test
+  void shouldStillListTheDepositsOfAnEndedReservationAsDeposits() {
+    sale.run(sale.part("cash", 3000), sale.part("card", 500), sale.cancel());
+
+    assertThat(sale.movements()).containsExactly("DEPOSIT cash 3000", "DEPOSIT card 500");
+  }
+
+  @Test
   void shouldOweTheDepositOfAReservationThatExpires() {
     sale.run(sale.part("cash", 3000), OrderFixture.voidPayment(sale.event, ORDER));
 

@@ -174,7 +174,7 @@ final class ProviderRefundTest {
   }
 
   @Test
-  void shouldRejectARefundOfMoneyThatTheOrderDoesNotHave() {
+  void shouldRecordNoMoreThanTheOrderHasBeforeFeatureVersion35() {
     shard.rejected(sale.providerRefund("back", "unknown", 1), Rejection.REFUND_NOT_DUE);
 
     sale.run(sale.providerRefund("back", CARD, TOTAL + 500));

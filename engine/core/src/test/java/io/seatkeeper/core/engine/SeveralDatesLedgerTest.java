@@ -10,6 +10,7 @@ import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.version.VersionedFeature;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -82,6 +83,38 @@ final class SeveralDatesLedgerTest {
   }
 
   @Test
+  void shouldMoveGoodwillAlongWithTheTicketsOfItsDate() {
+    shard.done(new SwitchFeatureVersion(VersionedFeature.MOVED_GOODWILL.sinceVersion()));
+    giveGoodwill(2000);
+
+    shard.done(moveBothSeats(5150));
+
+    assertThat(List.of(order().amountIn(first), order().amountIn(second)))
+        .containsExactly(0L, 13_500L - 2000);
+    assertThat(order().isUnsettled()).isFalse();
+  }
+
+  @Test
+  void shouldRejectAnExchangeForLessThanTheGoodwill() {
+    shard.done(new SwitchFeatureVersion(VersionedFeature.MOVED_GOODWILL.sinceVersion()));
+    giveGoodwill(10_000);
+
+    shard.rejected(moveBothSeats(1000), Rejection.CORRECTION_TOO_LARGE);
+  }
+
+  @Test
+  void shouldKeepGoodwillInItsDateBeforeFeatureVersion35() {
+    giveGoodwill(2000);
+
+    shard.rejected(moveBothSeats(5150), Rejection.CORRECTION_TOO_LARGE);
+  }
+
+  private Command moveBothSeats(long price) {
+    var places = List.of(place(second, 1, price), place(second, 2, price));
+    return correction(first, List.of(0, 1), places, 0, 0);
+  }
+
+  @Test
   void shouldShowAllOfARetainedFeeWhileTheBuyerOwesMore() {
     shard.done(correction(second, List.of(0), List.of(), 500, 0));
     shard.done(new RecordRefund(first, ORDER, "back"));
@@ -90,6 +123,18 @@ final class SeveralDatesLedgerTest {
 
     assertThat(order().retained()).isEqualTo(500);
     assertThat(order().owed()).isEqualTo(4000);
+  }
+
+  @Test
+  void shouldShowTheFeeThatACancellationRetainsAfterGoodwillInItsDate() {
+    shard.done(correction(first, List.of(0, 1), List.of(), 2000, 0));
+    giveGoodwill(2200);
+
+    assertThat(order().retained()).isEqualTo(2000);
+    assertThat(shard.engine.view().revenue(second).retained()).isEqualTo(2000);
+
+    shard.done(OrderFixture.cancel(first, ORDER));
+    assertThat(order().refundDue()).isEqualTo(3000 - 2000);
   }
 
   @Test

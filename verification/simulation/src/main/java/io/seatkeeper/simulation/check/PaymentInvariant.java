@@ -26,6 +26,7 @@ import io.seatkeeper.core.state.EventView.AreaShareView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.simulation.money.BalanceRules;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -267,7 +268,8 @@ final class PaymentInvariant {
     EventRevenueView sum = EventRevenueView.NONE;
     for (int event : order.events()) {
       EventRevenueView part = EventRevenueView.NONE.plus(order, event);
-      long min = Math.min(Math.min(part.captured(), part.retained()), part.owed());
+      long overdraft = event == order.event() ? BalanceRules.overdraft(order) : 0;
+      long min = Math.min(Math.min(part.captured() + overdraft, part.retained()), part.owed());
       if (Math.min(min, Math.min(part.refundDue(), part.refunded())) < 0) {
         faults.add("money: less than nothing in event " + event + ": " + order);
       }

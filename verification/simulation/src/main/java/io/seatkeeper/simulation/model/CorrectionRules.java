@@ -325,6 +325,9 @@ final class CorrectionRules {
         }
       }
     }
+    if (shard.featureVersion >= 35) {
+      CorrectedCopies.moveGoodwill(adjustments, order, lines, allReturned, takenLines);
+    }
     long total = order.orderFee();
     for (OrderLine line : lines) {
       total += cost(line);

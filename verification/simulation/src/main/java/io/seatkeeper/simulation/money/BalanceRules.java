@@ -7,6 +7,7 @@ import io.seatkeeper.core.order.Stamp;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +65,22 @@ public final class BalanceRules {
 
   /** The payments that count towards the total, earliest first, each with what is left of it. */
   public static Map<String, Long> leftByPayment(OrderView order) {
+    Map<String, Long> left = netByPayment(order);
+    long owed = -left.values().stream().mapToLong(net -> Math.min(0, net)).sum();
+    for (String payment : List.copyOf(left.keySet())) {
+      long own = Math.max(0, left.getOrDefault(payment, 0L));
+      left.put(payment, Math.max(0, own - owed));
+      owed = Math.max(0, owed - own);
+    }
+    return left;
+  }
+
+  /** What has gone back beyond all those payments. */
+  public static long overdraft(OrderView order) {
+    return Math.max(0, -netByPayment(order).values().stream().mapToLong(Long::longValue).sum());
+  }
+
+  private static Map<String, Long> netByPayment(OrderView order) {
     Map<String, Long> left = new LinkedHashMap<>();
     order.ledger().deposits().forEach(deposit -> left.put(deposit.payment(), deposit.amount()));
     if (order.wasCaptured()) {

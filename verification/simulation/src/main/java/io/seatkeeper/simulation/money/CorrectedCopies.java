@@ -9,7 +9,9 @@ import io.seatkeeper.core.order.Statement;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +75,35 @@ public record CorrectedCopies(long wallMillis) {
       cost += adjustment.event() == event ? adjustment.amount() : 0;
     }
     takeBackGoodwill(adjustments, other -> other == event, -cost);
+  }
+
+  /**
+   * The new tickets' events take over the goodwill that exceeds the cost of any other.
+   *
+   * @param lines the order's lines after the exchange
+   * @param returned all that it has ever returned
+   */
+  public static void moveGoodwill(
+      List<Adjustment> adjustments,
+      OrderView order,
+      List<OrderLine> lines,
+      List<OrderLine> returned,
+      List<OrderLine> taken) {
+    Map<Integer, Long> costs = new LinkedHashMap<>(Map.of(order.event(), order.orderFee()));
+    lines.forEach(line -> costs.merge(line.event(), line.amount(), Long::sum));
+    returned.forEach(line -> costs.putIfAbsent(line.event(), 0L));
+    adjustments.forEach(each -> costs.merge(each.event(), each.amount(), Long::sum));
+    for (int from : List.copyOf(costs.keySet())) {
+      for (OrderLine line : taken) {
+        long moved = Math.min(-costs.getOrDefault(from, 0L), costs.getOrDefault(line.event(), 0L));
+        if (moved > 0) {
+          takeBackGoodwill(adjustments, event -> event == from, moved);
+          adjustments.add(new Adjustment(line.event(), -moved));
+          costs.merge(from, moved, Long::sum);
+          costs.merge(line.event(), -moved, Long::sum);
+        }
+      }
+    }
   }
 
   private static void takeBackGoodwill(

@@ -82,7 +82,9 @@ public record PaymentRules(ModelOrders shard) {
         new CorrectedCopies(shard.wallMillis())
             .withFurtherPayment(
                 order, Movement.payment(Kind.PAYMENT, payment, amount, shard.stamp()));
-    return shard.featureVersion() >= 34 && order.state() == OrderState.REFUNDED
+    return shard.featureVersion() >= 34
+            && order.state() == OrderState.REFUNDED
+            && BalanceRules.netPaid(next) > 0
         ? next.withPayment(OrderState.REFUND_DUE, shard.wallMillis(), order.payment(), "")
         : next;
   }

@@ -73,7 +73,7 @@ public record RefundRules(ModelOrders shard, PaymentRules payments) {
     OrderView next = with(order, shares);
     long lost = BalanceRules.netPaid(order) - BalanceRules.netPaid(next);
     long unplanned = order.wasCaptured() ? lost - Math.max(0, BalanceRules.netBalance(order)) : 0;
-    if (unplanned <= 0) {
+    if (unplanned <= 0 && BalanceRules.overdraft(next) == 0) {
       shard.store(order, settled(payments.afterDeposits(next), command.refund()));
     } else if (order.state() == OrderState.CAPTURED
         && (command.keepsTickets() || BalanceRules.netPaid(next) > 0)) {
@@ -119,6 +119,11 @@ public record RefundRules(ModelOrders shard, PaymentRules payments) {
             .withPayment(OrderState.REFUND_DUE, shard.wallMillis(), order.payment(), "");
     if (order.state() != OrderState.REFUNDED || BalanceRules.netBalance(next) == 0) {
       String settledBy = order.refund().equals(reference) ? "" : order.refund();
+      if (order.refund().equals(reference) && BalanceRules.overdraft(order) > 0) {
+        for (Movement other : order.refunds()) {
+          settledBy = refunds.contains(other) ? settledBy : other.reference();
+        }
+      }
       next =
           reversed(order, reference, refunds, price)
               .withPayment(order.state(), shard.wallMillis(), order.payment(), settledBy);
@@ -173,6 +178,10 @@ public record RefundRules(ModelOrders shard, PaymentRules payments) {
     sources.put(command.payment(), BalanceRules.refundDue(order, command.payment()));
     if (left.containsKey(command.payment())) {
       sources.putAll(left);
+      if (shard.featureVersion() >= 35 && order.wasCaptured() && !command.keepsTickets()) {
+        long missing = command.amount() - BalanceRules.netPaid(order);
+        sources.merge(command.payment(), Math.max(0, missing), Long::sum);
+      }
     }
     List<Movement> shares = new ArrayList<>();
     sources.forEach((payment, available) -> {
