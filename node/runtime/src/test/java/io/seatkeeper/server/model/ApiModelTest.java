@@ -7,20 +7,21 @@ import io.seatkeeper.server.model.Scenario.Step;
 import io.seatkeeper.server.requests.Route;
 import io.seatkeeper.testsupport.TestSeed;
 import io.vertx.core.http.HttpMethod;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,37 +30,68 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Plays seeded scenarios against a real node and holds it to an independent ledger. {@code
- * -Dseatkeeper.seed} names the first seed, {@code -Dseatkeeper.model.seeds} how many.
+ * -Dseatkeeper.seed} names the first seed, {@code -Dseatkeeper.model.seeds} how many, and {@code
+ * -Dseatkeeper.model.nodes} how many nodes play them at once.
  */
 @Order(1)
 class ApiModelTest {
   private static final long FIRST_SEED = TestSeed.first();
   private static final int MAX_COVERING_SCENARIOS = 40;
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
-  private static final Duration SHRINKING_TIMEOUT = Duration.ofSeconds(2);
-  private static final Duration SHRINKING = Duration.ofSeconds(90);
-
   @TempDir private static Path directory;
-  @AutoClose private static @Nullable ModelNode node;
-  private static int nodes;
+  @AutoClose private static ScenarioPlayer player;
+
+  @BeforeAll
+  static void createPlayer() {
+    player = new ScenarioPlayer(directory.resolve("player-0"), FIRST_SEED);
+  }
 
   @Test
   void shouldAgreeWithTheLedger() {
-
     int seeds = Integer.getInteger("seatkeeper.model.seeds", 5);
-    Map<String, String> broken = new LinkedHashMap<>();
+    int nodes = Integer.getInteger("seatkeeper.model.nodes", 1);
+    Queue<Long> left =
+        LongStream.range(FIRST_SEED, FIRST_SEED + seeds)
+            .boxed()
+            .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
+    Map<String, String> broken = new ConcurrentHashMap<>();
 
-    for (long seed = FIRST_SEED; seed < FIRST_SEED + seeds; seed++) {
-      for (Fault fault : Scenario.of(seed).play(newRun(TIMEOUT))) {
-        if (!broken.containsKey(fault.rule())) {
-          broken.put(
-              fault.rule(), "%nSeed %d: %s".formatted(seed, report(Scenario.of(seed), fault)));
-        }
-      }
+    List<CompletableFuture<Void>> others = new ArrayList<>();
+    for (int at = 1; at < nodes; at++) {
+      ScenarioPlayer other = new ScenarioPlayer(directory.resolve("player-" + at), FIRST_SEED + at);
+      others.add(
+          CompletableFuture.runAsync(
+              () -> {
+                try (other) {
+                  play(other, left, broken);
+                }
+              },
+              Thread.ofPlatform().name("player-" + at)::start));
     }
+    play(player, left, broken);
+    others.forEach(CompletableFuture::join);
 
     assertThat(broken.values()).as("seeds from %d", FIRST_SEED).isEmpty();
+  }
+
+  /** Reports the first seed that breaks each rule, and prints every outcome for long runs. */
+  private static void play(ScenarioPlayer player, Queue<Long> seeds, Map<String, String> broken) {
+    for (Long seed = seeds.poll(); seed != null; seed = seeds.poll()) {
+      Run run = player.newRun();
+      List<Fault> faults = Scenario.of(seed).play(run);
+      System.out.printf("Seed %d broke %s%n", seed, faults.stream().map(Fault::rule).toList());
+      for (Fault fault : faults) {
+        if (!broken.containsKey(fault.rule())) {
+          String report = player.report(Scenario.of(seed), fault, run.log);
+          System.out.printf("Seed %d: %s%n", seed, report);
+          broken.put(fault.rule(), "%nSeed %d: %s".formatted(seed, report));
+        }
+      }
+      if (!faults.isEmpty()) {
+        // What the scenario left behind would fail the next ones too.
+        player.close();
+      }
+    }
   }
 
   @Test
@@ -67,7 +99,7 @@ class ApiModelTest {
   @Timeout(600)
   void shouldDriveEveryMutatingRouteThatIsNotExempt() {
     Set<String> all = new TreeSet<>();
-    for (Route route : node().server().allRoutes()) {
+    for (Route route : player.node().server().allRoutes()) {
       if (!route.method().equals(HttpMethod.GET)) {
         all.add(route.method() + " " + route.template());
       }
@@ -77,7 +109,7 @@ class ApiModelTest {
     left.removeAll(ExemptRoutes.ALL);
 
     for (int part = 0; part < MAX_COVERING_SCENARIOS && !left.isEmpty(); part++) {
-      Run run = newRun(TIMEOUT);
+      Run run = player.newRun();
       assertThat(Scenario.covering(part).play(run)).as("part %d", part).isEmpty();
       assertThat(run.archived).as("groups archived in part %d", part).isPositive();
       assertThat(run.routes).doesNotContainAnyElementsOf(ExemptRoutes.ALL);
@@ -98,53 +130,10 @@ class ApiModelTest {
         new Scenario(
             Fixture.PLAIN,
             List.of(rename, guest, guest, new Step(new Operation("check", 1, noOrders), 1)));
-    Fault fault = scenario.play(newRun(TIMEOUT)).getFirst();
+    Fault fault = scenario.play(player.newRun()).getFirst();
 
-    assertThat(report(scenario, fault)).containsOnlyOnce("/guest-lists").doesNotContain("rename");
-  }
-
-  /** The fault with the requests of the shortest scenario that breaks the same rule. */
-  private static String report(Scenario failing, Fault fault) {
-    long deadline = System.nanoTime() + SHRINKING.toNanos();
-    List<String> shortest = new ArrayList<>();
-    var _ =
-        failing.shrunk(scenario -> {
-          if (System.nanoTime() - deadline > 0) {
-            return false;
-          }
-          Run run = newRun(SHRINKING_TIMEOUT);
-          Optional<Fault> same =
-              scenario.play(run).stream()
-                  .filter(each -> each.rule().equals(fault.rule()))
-                  .findFirst();
-          if (same.isPresent()) {
-            shortest.clear();
-            shortest.addAll(run.log);
-            shortest.add(String.valueOf(same.get().getMessage()));
-          }
-          return same.isPresent();
-        });
-    return fault.getMessage() + "\n" + String.join("\n", shortest);
-  }
-
-  private static Run newRun(Duration timeout) {
-    if (node != null && node.isUsedUp()) {
-      node.close();
-      node = null;
-    }
-    return new Run(node(), timeout);
-  }
-
-  private static ModelNode node() {
-    try {
-      if (node == null) {
-        // Only a cluster that is founded with one shard has events in its catalogue's log.
-        int shards = 1 + Math.floorMod(FIRST_SEED + nodes, 2);
-        node = new ModelNode(directory.resolve("node-" + ++nodes), shards);
-      }
-      return node;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    assertThat(player.report(scenario, fault, List.of()))
+        .containsOnlyOnce("/guest-lists")
+        .doesNotContain("rename");
   }
 }

@@ -103,7 +103,7 @@ final class Audience {
           String route = "POST " + ORDER + "/withdrawal";
           String key = order.event.workspace.browser();
           JsonObject body = JsonObject.of("key", order.key);
-          if (order.is(Stage.BOOKED)) {
+          if (order.is(Stage.BOOKED) || order.deposits() > 0) {
             run.rejected(key, route, body, order.event.key, order.reference);
           } else {
             run.change(key, route, body, order.event.key, order.reference);

@@ -139,10 +139,10 @@ final class Books {
     reversal.withoutEffect = !restoresWaiver;
   }
 
-  /** No other payment will come, so the last deposit counts as the one for the price. */
-  long closeDeposits() {
+  /** No other payment will come. The last deposit is the one for the price, if it reached that. */
+  long closeDeposits(boolean covered) {
     Movement last = movements.stream().filter(each -> each.is(Kind.DEPOSIT)).toList().getLast();
-    last.kind = Kind.PAYMENT;
+    last.kind = covered ? Kind.PAYMENT : Kind.DEPOSIT;
     return last.amount;
   }
 
@@ -170,11 +170,25 @@ final class Books {
   }
 
   long leftOf(Payment payment) {
-    return net(each -> payment.equals(each.payment));
+    return Math.max(0, net(each -> payment.equals(each.payment)));
   }
 
   /** What is left of the payments that count towards the price. */
   long balance() {
+    return Math.max(0, netWithoutDuplicates());
+  }
+
+  /** What went back beyond those payments. */
+  long overdraft() {
+    return Math.max(0, -netWithoutDuplicates());
+  }
+
+  /** What is left of the duplicate payments. */
+  long duplicates() {
+    return net() - netWithoutDuplicates();
+  }
+
+  private long netWithoutDuplicates() {
     return net(each -> each.payment != null && !isDuplicate(each.payment));
   }
 

@@ -117,16 +117,14 @@ final class Corrections {
                     JsonObject body = choice.body().put("taken", List.of(named(free)));
                     long amount =
                         event.price == ticket.event().price ? ticket.amount() : free.amount();
-                    long stays = event == ticket.event() ? amount : 0;
-                    if (order.totalIn(ticket.event()) - ticket.amount() + stays < 0) {
+                    long there = event == ticket.event() ? 0 : order.totalIn(event);
+                    if (order.totalIn(ticket.event()) - ticket.amount() + amount + there < 0) {
                       reject(run, order, body);
                     } else if (correct(run, order, ticket, event, body)) {
                       if (order.is(Stage.BOOKED)) {
                         order.movedFrom.add(ticket.event());
                       }
-                      ticket.moveTo(event, free.label(), amount);
-                      order.events.add(event);
-                      order.countDeposits();
+                      order.exchange(ticket, event, free.label(), amount);
                       Fault.requireEqual(
                           "an exchange keeps the ticket's type and price",
                           run.read(order, "").getLong("total"),

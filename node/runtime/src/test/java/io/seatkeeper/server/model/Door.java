@@ -120,7 +120,9 @@ final class Door {
       Fault.requireEqual(
           "the door admits exactly the valid tickets, by holder",
           admitted.stream().sorted().toList(),
-          Stream.concat(event.bookings.stream(), valid).sorted().toList());
+          Stream.concat(event.bookings.stream().filter(_ -> !event.cancelled), valid)
+              .sorted()
+              .toList());
     }
   }
 

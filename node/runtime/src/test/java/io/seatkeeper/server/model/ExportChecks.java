@@ -33,8 +33,18 @@ final class ExportChecks {
 
   private ExportChecks() {}
 
-  static void receipts(Run run) {
-    for (Event event : run.ledger.events) {
+  static void all(Run run) {
+    tables(run, run.ledger.events);
+    run.node.workspaces.forEach(workspace -> sqlSnapshot(run, workspace));
+  }
+
+  static void tables(Run run, List<Event> events) {
+    receipts(run, events);
+    orders(run, events);
+  }
+
+  private static void receipts(Run run, List<Event> events) {
+    for (Event event : events) {
       long total = 0;
       for (Map<String, String> row : table(run, event, "/receipts.csv")) {
         total += cents(row, "total"::equals);
@@ -50,8 +60,8 @@ final class ExportChecks {
     }
   }
 
-  static void orders(Run run) {
-    for (Event event : run.ledger.events) {
+  private static void orders(Run run, List<Event> events) {
+    for (Event event : events) {
       List<Map<String, String>> rows = table(run, event, "/orders.csv");
       for (Order order : run.ledger.ordersOf(List.of(event))) {
         Map<String, Long> expected =
@@ -102,19 +112,17 @@ final class ExportChecks {
         .sum();
   }
 
-  static void sqlSnapshot(Run run) {
-    for (Workspace workspace : run.node.workspaces) {
-      List<Order> orders =
-          run.ledger.orders.stream()
-              .filter(order -> order.event.workspace.equals(workspace))
-              .toList();
-      if (orders.stream().anyMatch(order -> !order.free)) {
-        Path file = run.node.download(workspace.owner(), "/v1/sales.sqlite");
-        try (Connection sql = DriverManager.getConnection("jdbc:sqlite:" + file)) {
-          compare(orders, rows(run, sql, ORDERS), rows(run, sql, MOVEMENTS));
-        } catch (SQLException e) {
-          throw new Fault("the SQL snapshot can be queried", e);
-        }
+  static void sqlSnapshot(Run run, Workspace workspace) {
+    List<Order> orders =
+        run.ledger.orders.stream()
+            .filter(order -> order.event.workspace.equals(workspace))
+            .toList();
+    if (orders.stream().anyMatch(order -> !order.free)) {
+      Path file = run.node.download(workspace.owner(), "/v1/sales.sqlite");
+      try (Connection sql = DriverManager.getConnection("jdbc:sqlite:" + file)) {
+        compare(orders, rows(run, sql, ORDERS), rows(run, sql, MOVEMENTS));
+      } catch (SQLException e) {
+        throw new Fault("the SQL snapshot can be queried", e);
       }
     }
   }

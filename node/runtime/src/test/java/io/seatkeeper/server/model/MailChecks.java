@@ -5,9 +5,11 @@ import static io.seatkeeper.server.model.Run.objects;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.model.Books.Kind;
 import java.math.BigDecimal;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.regex.Pattern;
 
 /** Every affected buyer was told, with the right amount. */
@@ -15,13 +17,17 @@ final class MailChecks {
   private static final Pattern COMES_BACK = Pattern.compile("We’ll refund €([\\d,.]+)\\. ");
   private static final Pattern CAME_BACK = Pattern.compile("€([\\d,.]+) has already been refunded");
 
+  /** The checks poll, and would spend most of their time on decoding the same mails. */
+  private static final Map<Object, Mail> PARSED = Collections.synchronizedMap(new WeakHashMap<>());
+
   private MailChecks() {}
 
   /** A mail as its buyer reads it. */
   record Mail(String subject, String text) {
     boolean isCancellation() {
       return subject.matches(
-          "(Order cancelled|Event cancelled|Reservation expired|Your tickets were resold).*");
+          "(Order cancelled|Event cancelled|Reservation (expired|ended)|Your tickets were"
+              + " resold).*");
     }
   }
 
@@ -29,7 +35,10 @@ final class MailChecks {
   static List<Mail> received(Run run, Order order) {
     Map<String, Mail> byId = new LinkedHashMap<>();
     for (TestMailServer.Received letter : run.node.post.emailsTo(order.mail)) {
-      byId.put(letter.header("Message-ID"), new Mail(letter.subject(), letter.text("text/plain")));
+      byId.put(
+          letter.header("Message-ID"),
+          PARSED.computeIfAbsent(
+              letter.message(), _ -> new Mail(letter.subject(), letter.text("text/plain"))));
     }
     return byId.values().stream()
         .filter(mail -> !mail.subject.startsWith(Audience.SUBJECT))

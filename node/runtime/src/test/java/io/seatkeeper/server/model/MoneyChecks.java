@@ -8,20 +8,16 @@ import io.seatkeeper.server.model.Ledger.Stage;
 import io.vertx.core.json.JsonObject;
 import java.util.Collection;
 import java.util.List;
-import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The overview, the event list and the refunds due agree with the books to the cent. */
 final class MoneyChecks {
-  /** One in so many steps that move money is followed by the exports, which read everything. */
-  private static final int STEPS_PER_EXPORT = 20;
-
   private MoneyChecks() {}
 
   /** Compares the figures that these orders are part of. */
-  static void afterStep(Run run, List<Order> changed, Random random) {
+  static void afterStep(Run run, List<Order> changed) {
     List<Order> withMoney =
         changed.stream().filter(order -> !order.books.movements().isEmpty()).toList();
     withMoney.forEach(order -> MovementChecks.list(run, order));
@@ -30,17 +26,14 @@ final class MoneyChecks {
     for (List<Event> dates : groupsOf(run, withMoney)) {
       runDates(run, dates);
       SettlementChecks.ofEvents(run, dates);
+      ExportChecks.tables(run, dates);
     }
     for (Workspace workspace :
         withMoney.stream().map(order -> order.event.workspace).distinct().toList()) {
       refundsDue(run, workspace);
       Tills.checkOpen(run, workspace);
       SettlementChecks.ofPeriod(run, workspace);
-    }
-    if (!withMoney.isEmpty() && random.nextInt(STEPS_PER_EXPORT) == 0) {
-      ExportChecks.receipts(run);
-      ExportChecks.orders(run);
-      ExportChecks.sqlSnapshot(run);
+      ExportChecks.sqlSnapshot(run, workspace);
     }
   }
 

@@ -48,6 +48,7 @@ final class Operations {
           new Operation("refund fee at provider", 1, ProviderEvents::refundFee),
           new Operation("fail refund", 2, ProviderEvents::failRefund),
           new Operation("lose dispute", 2, ProviderEvents::loseDispute),
+          new Operation("return twice", 2, ProviderEvents::returnTwice),
           new Operation("win dispute", 2, ProviderEvents::winDispute));
 
   private static final List<Operation> OTHERS =

@@ -111,7 +111,7 @@ final class Order {
   }
 
   long due() {
-    return surplus() + books.net() - books.balance();
+    return surplus() + books.duplicates();
   }
 
   Map<Payment, Long> dueByPayment() {
@@ -179,7 +179,7 @@ final class Order {
   /** Follows each change that may leave nothing to wait for. */
   void countDeposits() {
     if (charged == 0 && books.taken() > 0 && outstanding() == 0) {
-      stopWaiting(books.closeDeposits());
+      stopWaiting(books.closeDeposits(is(Stage.RESERVED) || books.taken() >= total()));
     }
   }
 
@@ -222,10 +222,10 @@ final class Order {
    * order has ended, the retained fees. Losing its last money that way ends the order.
    */
   Movement returnAtProvider(Kind kind, Payment source, long amount) {
-    if (is(Stage.BOOKED) && amount > surplus() && amount == books.balance()) {
+    if (is(Stage.BOOKED) && amount > surplus() && amount >= books.balance()) {
       end();
     }
-    long excess = Math.max(0, amount - surplus());
+    long excess = Math.max(0, Math.min(amount, books.balance()) - surplus());
     Movement movement = books.add(kind, amount, source.method(), source);
     movement.atProvider = true;
     if (is(Stage.ENDED)) {
@@ -272,6 +272,17 @@ final class Order {
       }
       countDeposits();
     }
+  }
+
+  /** Moves a ticket, and with it the goodwill that its date no longer covers. */
+  void exchange(Ticket ticket, Event to, String label, long amount) {
+    Event from = ticket.event();
+    ticket.moveTo(to, label, amount);
+    events.add(to);
+    long goodwill = Math.max(0, -totalIn(from));
+    adjustments.withdrawGoodwill(goodwill, from::equals);
+    adjustments.add(to, -goodwill);
+    countDeposits();
   }
 
   /** By how much the goodwill in a date exceeds what the order would have left there. */

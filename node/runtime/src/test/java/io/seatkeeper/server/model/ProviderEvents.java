@@ -28,17 +28,23 @@ final class ProviderEvents {
 
   /** The node takes a refund at the provider for one that staff have recorded by hand. */
   private static boolean isRefundable(Order order) {
-    return !sources(order).isEmpty()
-        && !order.books.has(each ->
-            each.is(Kind.REFUND)
-                && !each.atProvider
-                && each.method.till().isEmpty()
-                && !order.books.isDuplicate(each.source()));
+    return !sources(order).isEmpty() && !isRefundedByHand(order);
+  }
+
+  private static boolean isRefundedByHand(Order order) {
+    return order.books.has(each ->
+        each.is(Kind.REFUND)
+            && !each.atProvider
+            && each.method.till().isEmpty()
+            && !order.books.isDuplicate(each.source()));
   }
 
   private static void refund(Run run, Order order) {
     Payment source = run.pick(sources(order));
-    long amount = amountOf(run, order, source);
+    refund(run, order, source, amountOf(run, order, source));
+  }
+
+  private static void refund(Run run, Order order, Payment source, long amount) {
     run.log.add("  the provider refunds %d of %s".formatted(amount, source.reference()));
     run.node.provider.refunds.make(source.reference(), amount);
     run.node.provider.reportRefunds(nameOf(order), source.reference());
@@ -64,22 +70,50 @@ final class ProviderEvents {
         });
   }
 
+  static void loseDispute(Run run) {
+    run.order(order -> !sources(order).isEmpty() && isDisputable(order))
+        .ifPresent(order -> {
+          Payment source = run.pick(sources(order));
+          loseDispute(run, order, source, amountOf(run, order, source));
+        });
+  }
+
   /**
    * Leaves out the orders of sellers and senders, whose offers, invitations and automatic refunds a
    * dispute would change.
    */
-  static void loseDispute(Run run) {
+  private static boolean isDisputable(Order order) {
+    return !order.resold
+        && order.seats.stream().noneMatch(seat -> seat.offered || seat.invited != null);
+  }
+
+  private static void loseDispute(Run run, Order order, Payment source, long amount) {
+    awaitMails(run);
+    Movement chargeback = order.returnAtProvider(Kind.CHARGEBACK, source, amount);
+    chargeback.reference = "dispute/" + run.unique("dp");
+    report(run, order, chargeback, Dispute.State.LOST);
+  }
+
+  /**
+   * A whole card payment goes back although some of it was refunded before: by a chargeback or,
+   * after a refund at a till, in the provider's dashboard.
+   */
+  static void returnTwice(Run run) {
     run.order(order ->
-            !sources(order).isEmpty()
-                && !order.resold
-                && order.seats.stream().noneMatch(seat -> seat.offered || seat.invited != null))
+            order.byCard()
+                && order.books.payments().size() == 1
+                && order.books.refunded() > 0
+                && !order.isDisputed()
+                && isDisputable(order))
         .ifPresent(order -> {
-          Payment source = run.pick(sources(order));
-          long amount = amountOf(run, order, source);
-          awaitMails(run);
-          Movement chargeback = order.returnAtProvider(Kind.CHARGEBACK, source, amount);
-          chargeback.reference = "dispute/" + run.unique("dp");
-          report(run, order, chargeback, Dispute.State.LOST);
+          Payment source = order.books.payments().getFirst();
+          boolean atTills =
+              order.books.refunds().stream().noneMatch(refund -> refund.method.till().isEmpty());
+          if (atTills && !isRefundedByHand(order)) {
+            refund(run, order, source, order.books.taken());
+          } else {
+            loseDispute(run, order, source, order.books.taken());
+          }
         });
   }
 

@@ -1,5 +1,7 @@
 package io.seatkeeper.server.model;
 
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -69,6 +71,7 @@ record Scenario(Fixture fixture, List<Step> steps) {
           Map.entry("refund fee at provider", List.of("order", "card", "end with fee")),
           Map.entry("fail refund", List.of("refund at provider")),
           Map.entry("lose dispute", List.of("order", "card")),
+          Map.entry("return twice", List.of("order", "card", "goodwill", "refund at till")),
           Map.entry("win dispute", List.of("lose dispute")));
 
   /**
@@ -120,9 +123,7 @@ record Scenario(Fixture fixture, List<Step> steps) {
           MoneyChecks::eventList,
           MoneyChecks::refundsDue,
           SettlementChecks::all,
-          ExportChecks::receipts,
-          ExportChecks::orders,
-          ExportChecks::sqlSnapshot,
+          ExportChecks::all,
           Tills::close,
           run -> run.eventually(() -> MailChecks.all(run)),
           run -> run.eventually(() -> OrderChecks.webhooks(run)),
@@ -236,6 +237,10 @@ record Scenario(Fixture fixture, List<Step> steps) {
       action.accept(run);
     } catch (Fault fault) {
       faults.add(fault);
+    } catch (RuntimeException | AssertionError e) {
+      StringWriter trace = new StringWriter();
+      e.printStackTrace(new PrintWriter(trace));
+      faults.add(new Fault("a scenario ends without " + e.getClass().getSimpleName(), trace));
     }
   }
 
@@ -275,7 +280,7 @@ record Scenario(Fixture fixture, List<Step> steps) {
         Transfers.checkNumbers(run, order);
         BuyerRules.checkPaidRetention(run, order);
       }
-      MoneyChecks.afterStep(run, changed, new Random(step.seed + 1));
+      MoneyChecks.afterStep(run, changed);
       ScarceSales.checkValidTickets(run);
       Fan.followAll(run);
     }

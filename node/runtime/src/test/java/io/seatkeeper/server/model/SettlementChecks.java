@@ -127,7 +127,7 @@ final class SettlementChecks {
   private static Figures shownMoney(List<JsonObject> sheets) {
     Figures shown = new Figures();
     for (JsonObject sheet : sheets) {
-      shown.addFields(sheet, "toPay", "toReturn", "deposits");
+      shown.addFields(sheet, "toPay", "toReturn", "deposits", "returnedTwice");
       for (JsonObject money : objects(sheet, "money")) {
         String method = MovementChecks.methodOf(money);
         shown
@@ -141,7 +141,10 @@ final class SettlementChecks {
   private static Figures money(List<Order> orders) {
     Figures money = new Figures();
     for (Order order : orders) {
-      money.add("toPay", order.owed()).add("toReturn", order.due());
+      money
+          .add("toPay", order.owed())
+          .add("toReturn", order.due())
+          .add("returnedTwice", order.books.overdraft());
       for (Movement movement : order.books.movements()) {
         if (!order.is(Stage.RESERVED) && !movement.withoutEffect) {
           money.add(
