@@ -45,7 +45,7 @@ export function manualRefundText({ paymentMethod }, status) {
 }
 
 /**
- * Divides a refund among the order's payments, the earliest first, as the node will.
+ * Divides a refund among the order's payments in their order, as the node will.
  * @param {{failedRefunds?: string[]}} order
  * @param {RefundStatus | null} status
  * @param {number} amount including what is due already, but not what is under way
@@ -65,9 +65,7 @@ export function splitRefund({ failedRefunds }, status, amount) {
     byProvider += automatic ? share : 0;
     rest -= share;
   }
-  // What is due may be a duplicate payment, which is not refunded from the earliest one.
-  const most = status.automatic ? total : total - (status.refundDue - underWay);
-  const automatic = Math.max(0, Math.min(byProvider, most));
+  const automatic = Math.max(0, byProvider);
   return { automatic, manual: total - automatic };
 }
 

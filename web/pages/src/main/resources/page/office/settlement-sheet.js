@@ -13,7 +13,7 @@ const text = textsOf('books');
 /**
  * @typedef {{sold: number, returned: number, sales: number, fees: number, refunds: number, total: number, tax: number}} Sums
  * @typedef {{
- *   currency: string, currencyDigits: number, sums: Sums, toPay: number, toReturn: number, otherDates: number, deposits?: number,
+ *   currency: string, currencyDigits: number, sums: Sums, toPay: number, toReturn: number, otherDates: number, deposits?: number, returnedTwice?: number,
  *   rows: {kind: string, category: string, ticketType: string, paidBy: string, paymentMethod?: {name: string}, price: number, sums: Sums}[],
  *   taxes: {percent: string, net: number, tax: number, total: number}[], money: {way: string, paymentMethod?: {name: string}, taken: number, returned: number}[],
  *   evenings: {name: string, startsAt?: string, timeZone: string, tickets: number, total: number}[],
@@ -71,7 +71,8 @@ export function renderSettlement({ sheets, tills }, ofDays) {
 function renderSheet(sheet, ofDays) {
   const price = (/** @type {number} */ amount) => (sheet.currency ? money(amount, sheet.currency, sheet.currencyDigits) : '');
   const sums = (/** @type {Sums} */ { sold, returned, sales, fees, refunds, total, tax }) => [number(sold), number(returned), ...[sales, fees, refunds, total, tax].map(price)];
-  const rest = /** @type {[string, number][]} */ ([[text('toPay'), sheet.toPay], [text('toReturn'), -sheet.toReturn], [text(ofDays ? 'onOtherDays' : 'otherDates'), sheet.otherDates]]);
+  const rest = /** @type {[string, number][]} */ ([[text('toPay'), sheet.toPay], [text('toReturn'), -sheet.toReturn], [text('returnedTwice'), sheet.returnedTwice ?? 0],
+    [text(ofDays ? 'onOtherDays' : 'otherDates'), sheet.otherDates]]);
   return html`${table(
     [text('category'), text('ticketType'), text('paidBy'), text('price'), text('sold'), text('returned'), text('sales'), text('fees'), text('refunds'), text('total'), text('tax')], 3,
     sheet.rows.map((row) => [row.kind === 'ticket' ? row.category : text(`kind.${row.kind}`), row.ticketType, row.paymentMethod?.name ?? (row.paidBy ? text(`way.${row.paidBy}`) : text('way.free')),

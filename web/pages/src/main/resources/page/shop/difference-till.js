@@ -13,6 +13,13 @@ const text = textsOf('order');
 
 const ASK_AGAIN_MILLIS = 1000;
 
+/** @type {Record<string, (() => string) | undefined>} */
+const REFUSALS = {
+  CARD_DECLINED: () => text('cardDeclined'),
+  ORDER_CORRECTED: () => text('amountChanged'),
+  TOO_MANY_DECLINES: () => text('tooManyDeclines'),
+};
+
 /**
  * @typedef {{
  *   event: string, order: string, total: number, currency: string, currencyDigits: number, approval?: string, awaited?: {amount?: number},
@@ -107,7 +114,7 @@ export class DifferenceTill {
       if (error.status === 409) {
         await this.page.reload();
       }
-      this.failure = error.code === 'ORDER_CORRECTED' ? text('amountChanged') : error.message;
+      this.failure = REFUSALS[error.code]?.() ?? error.message;
     }
     this.busy = false;
     this.page.requestUpdate();

@@ -182,6 +182,14 @@ public final class EmailTexts {
     return text("mail.expired").replace("{order}", order);
   }
 
+  public String reservationEndedSubject(String event) {
+    return text("mail.reservationEndedSubject").replace("{event}", event);
+  }
+
+  public String reservationEnded(String order) {
+    return text("mail.reservationEnded").replace("{order}", order);
+  }
+
   public String reservationCancelled(String order) {
     return text("mail.reservationCancelled").replace("{order}", order);
   }

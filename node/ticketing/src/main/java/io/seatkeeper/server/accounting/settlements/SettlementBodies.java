@@ -88,8 +88,8 @@ public final class SettlementBodies {
       BooksSums sums,
       @ApiDoc("Tax by rate, highest first.") List<BooksTax> taxes,
       @ApiDoc(
-              "Amounts by payment method. Their sum plus toPay and otherDates, minus toReturn,"
-                  + " equals the total.")
+              "Amounts by payment method. Their sum plus toPay, otherDates and returnedTwice, minus"
+                  + " toReturn, equals the total.")
           List<BooksMoney> money,
       @ApiDoc("Additional charges on changed orders that are not paid yet.") long toPay,
       @ApiDoc("Refunds that are due but not made yet.") long toReturn,
@@ -103,7 +103,11 @@ public final class SettlementBodies {
       @ApiDoc(
               "Received for reservations that are not paid in full yet; absent for none. It is not"
                   + " part of money or the total until the tickets are issued.")
-          @Nullable Long deposits) {}
+          @Nullable Long deposits,
+      @ApiDoc(
+              "What buyers got back beyond their payments, such as by a chargeback of money that"
+                  + " was already refunded; absent for none.")
+          @Nullable Long returnedTwice) {}
 
   /** Identical tickets, or one kind of order-level amount. */
   @Json

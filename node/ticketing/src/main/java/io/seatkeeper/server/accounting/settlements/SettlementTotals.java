@@ -63,6 +63,7 @@ final class SettlementTotals {
   private long toPay;
   private long toReturn;
   private long deposits;
+  private long returnedTwice;
 
   SettlementTotals(String currency, TillStore tills) {
     this.tills = tills;
@@ -119,7 +120,9 @@ final class SettlementTotals {
         // A duplicate payment goes back in full, even while its order owes something.
         long duplicates = ownsMoney ? duplicatesAmong(order, shares.get(i)) : 0;
         toReturn += duplicates;
-        openAmount += ownsMoney ? change.gross() - settled + duplicates : 0;
+        long overdraft = ownsMoney && i == shares.size() - 1 ? order.overdraft() : 0;
+        returnedTwice += overdraft;
+        openAmount += ownsMoney ? change.gross() - settled + duplicates - overdraft : 0;
       }
     }
     toPay += Math.max(0, openAmount);
@@ -148,7 +151,10 @@ final class SettlementTotals {
       }
     } else if (events.test(order.event())) {
       long left = addShares(order, shares, opened, times);
-      toReturn += times.test(timeOf(order.movements().getFirst(), opened)) ? left : 0;
+      if (times.test(timeOf(order.movements().getFirst(), opened))) {
+        toReturn += left + order.overdraft();
+        returnedTwice += order.overdraft();
+      }
     }
   }
 
@@ -272,6 +278,7 @@ final class SettlementTotals {
     toPay += sheet.toPay();
     toReturn += sheet.toReturn();
     deposits += Objects.requireNonNullElse(sheet.deposits(), 0L);
+    returnedTwice += Objects.requireNonNullElse(sheet.returnedTwice(), 0L);
   }
 
   boolean isEmpty() {
@@ -296,7 +303,7 @@ final class SettlementTotals {
         List.copyOf(money.values()),
         toPay,
         toReturn,
-        sums.total() - net - toPay + toReturn,
+        sums.total() - net - toPay + toReturn - returnedTwice,
         Stream.concat(
                 eventsOfSheets.stream(),
                 byEvent.entrySet().stream()
@@ -304,7 +311,8 @@ final class SettlementTotals {
             .sorted(
                 Comparator.comparing(SettlementTotals::startOf).thenComparing(BooksEvening::event))
             .toList(),
-        deposits == 0 ? null : deposits);
+        deposits == 0 ? null : deposits,
+        returnedTwice == 0 ? null : returnedTwice);
   }
 
   private static BooksRow toRow(RowKey key, BooksSums sums) {

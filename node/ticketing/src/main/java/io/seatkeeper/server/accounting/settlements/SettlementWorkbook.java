@@ -150,6 +150,7 @@ final class SettlementWorkbook {
     }
     writeBalanceRow("toPay", sheet.toPay(), sheet);
     writeBalanceRow("toReturn", -sheet.toReturn(), sheet);
+    writeBalanceRow("returnedTwice", Objects.requireNonNullElse(sheet.returnedTwice(), 0L), sheet);
     writeBalanceRow(restName, sheet.otherDates(), sheet);
     table.cell(texts.text("total")).cell("").cell("");
     endRowWithAmounts(sheet.currencyDigits(), sheet.sums().total());

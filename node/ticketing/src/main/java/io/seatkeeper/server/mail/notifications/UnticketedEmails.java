@@ -182,6 +182,10 @@ record UnticketedEmails(
     } else if (payment != null && order.changedWallMillis() >= payment.deadlineMillis(order)) {
       subject = texts.expiredSubject(name);
       body.paragraph(texts.expiredNotice(order.reference()));
+    } else if (payment == null && partlyPaid) {
+      // A deposit at a till has replaced the reference that held the deadline.
+      subject = texts.reservationEndedSubject(name);
+      body.paragraph(texts.reservationEnded(order.reference()));
     } else if (wasReserved) {
       body.paragraph(texts.reservationCancelled(order.reference()));
     } else if (Chargebacks.tookLastMoneyOf(order)) {

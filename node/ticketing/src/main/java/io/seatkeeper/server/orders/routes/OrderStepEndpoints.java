@@ -9,6 +9,7 @@ import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.OrderCommand.RecordPartPayment;
 import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.bodies.ApiTimes;
@@ -37,6 +38,7 @@ import io.seatkeeper.server.state.commands.CommandDispatcher;
 import io.seatkeeper.server.state.events.EventMetadata;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,7 +76,9 @@ public final class OrderStepEndpoints {
               "The amount that is pending at the provider, which you must not repay; absent if the"
                   + " provider did not respond.")
           @Nullable Long underWay,
-      @ApiDoc("The payments that count towards the total, in the order in which they are refunded.")
+      @ApiDoc(
+              "The payments, in the order in which a refund uses them up. Duplicates come first,"
+                  + " because they are always due in full.")
           List<RefundablePayment> payments) {}
 
   @Json
@@ -201,11 +205,13 @@ public final class OrderStepEndpoints {
     OrderView order = progress.order();
     boolean neverFailed = Chargebacks.failedRefundsOf(order).isEmpty();
     List<RefundablePayment> payments =
-        order.payments().stream()
+        Stream.concat(
+                order.ledger().duplicatePayments().stream(),
+                order.payments().stream().map(Movement::payment))
             .map(payment ->
                 new RefundablePayment(
-                    order.leftOf(payment.payment()),
-                    neverFailed && progress.automaticPayments().contains(payment.payment())))
+                    order.leftOf(payment),
+                    neverFailed && progress.automaticPayments().contains(payment)))
             .toList();
     return ApiResponse.json(
         200,

@@ -3,6 +3,7 @@ package io.seatkeeper.server.payment.method;
 import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.state.OrderView;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Tells an order's chargebacks from its refunds. */
 public final class Chargebacks {
@@ -10,10 +11,19 @@ public final class Chargebacks {
 
   /** The amount of an order that banks have charged back, in minor units. */
   public static long amountOf(OrderView order) {
-    return order.refunds().stream()
-        .filter(refund -> refund.kind() == Movement.Kind.CHARGEBACK)
+    return of(order).mapToLong(Movement::amount).sum();
+  }
+
+  /** The same for one of its payments. */
+  public static long amountOf(OrderView order, String payment) {
+    return of(order)
+        .filter(chargeback -> chargeback.payment().equals(payment))
         .mapToLong(Movement::amount)
         .sum();
+  }
+
+  private static Stream<Movement> of(OrderView order) {
+    return order.refunds().stream().filter(refund -> refund.kind() == Movement.Kind.CHARGEBACK);
   }
 
   public static boolean tookLastMoneyOf(OrderView order) {

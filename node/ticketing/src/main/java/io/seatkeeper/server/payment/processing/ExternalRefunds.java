@@ -9,6 +9,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.payment.Dispute;
 import io.seatkeeper.server.payment.OrderName;
+import io.seatkeeper.server.payment.method.Chargebacks;
 import io.seatkeeper.server.payment.processing.PaymentOrderAccess.OrderContext;
 import io.seatkeeper.server.payment.processing.PaymentOrderAccess.Step;
 import io.seatkeeper.server.problem.Problem;
@@ -27,7 +28,12 @@ record ExternalRefunds(PaymentOrderAccess orders) {
   /** Records a completed refund. */
   void recordRefund(OrderName name, String refund, String payment, long amount)
       throws InterruptedException {
-    record(name, refund, payment, amount, false);
+    OrderView order = findUnlessPending(name);
+    if (order != null) {
+      // No provider refunds what a bank has taken. Such a refund is how a prevented dispute ended.
+      long refundable = order.amountOf(payment) - Chargebacks.amountOf(order, payment);
+      record(name, order, refund, payment, Math.min(amount, refundable), false);
+    }
   }
 
   /**
@@ -37,7 +43,10 @@ record ExternalRefunds(PaymentOrderAccess orders) {
    */
   void recordLoss(OrderName name, Dispute dispute, boolean legacy) throws InterruptedException {
     String reference = Movement.chargebackReference(dispute.id());
-    record(name, reference, dispute.payment(), dispute.amount(), legacy);
+    OrderView order = findUnlessPending(name);
+    if (order != null) {
+      record(name, order, reference, dispute.payment(), dispute.amount(), legacy);
+    }
   }
 
   /** Reverses the chargeback of a dispute that was lost at first. */
@@ -55,12 +64,15 @@ record ExternalRefunds(PaymentOrderAccess orders) {
   }
 
   private void record(
-      OrderName name, String reference, String payment, long amount, boolean keepsTickets)
+      OrderName name,
+      OrderView order,
+      String reference,
+      String payment,
+      long amount,
+      boolean keepsTickets)
       throws InterruptedException {
-    OrderView order = findUnlessPending(name);
     // A duplicate payment that was refunded at once is unknown to its order.
-    if (order == null
-        || amount <= 0
+    if (amount <= 0
         || order.amountOf(payment) == 0
         || RefundCheck.isRecorded(order, reference)
         || order.ledger().reversals().contains(reference)) {

@@ -30,6 +30,7 @@ import io.seatkeeper.server.payment.processing.PaymentOrderAccess.OrderContext;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -397,6 +398,10 @@ public final class PaymentProcessor implements AutoCloseable {
             && provider != null
             && context.order().state() == OrderState.OPEN
             && provider.prefersNotification(context.toCharge(name));
+    if (outages.isAnyDown()) {
+      // A buyer who is back from the bank waits by reading the order, and sends no payment request.
+      PeriodicTask.after(time, 0, () -> scheduler.onPaymentRequest(name));
+    }
     if (!waits && tryBeginRefresh(name)) {
       reconcileLater(name);
     }

@@ -22,6 +22,8 @@ import io.seatkeeper.server.payment.processing.PaymentOrderAccess.KeyedStep;
 import io.seatkeeper.server.payment.processing.PaymentOrderAccess.OrderContext;
 import io.seatkeeper.server.payment.processing.PaymentOrderAccess.RetryingSubmitter;
 import io.seatkeeper.server.payment.processing.PaymentOrderAccess.Step;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +37,10 @@ record PriceDifferencePayments(
     PaymentOrderAccess orders, ProviderCalls calls, RetryingSubmitter log) {
   private static final Logger LOG = LoggerFactory.getLogger(PriceDifferencePayments.class);
 
-  /** A declined payment is final, so each attempt has its own payment. */
+  /**
+   * A declined payment is final, so each attempt has its own payment. The limit keeps an order from
+   * being used to test stolen cards.
+   */
   private static final int MAX_TRIES = 20;
 
   private static final int MAX_STEPS = 4;
@@ -65,10 +70,11 @@ record PriceDifferencePayments(
         return runSteps(charge, attempt, provider, now, key);
       }
     }
-    LOG.warn(
-        "Could not charge the price difference of {} to a card; the buyer must pay it another way",
-        order);
-    return new Declined();
+    throw Problem.of(
+            ProblemCode.TOO_MANY_DECLINES,
+            "Too many card payments for this order were declined, so this card was not tried. Pay"
+                + " another way, or contact the box office.")
+        .toException();
   }
 
   /** Resumes a payment that was interrupted, or that its provider reported. */

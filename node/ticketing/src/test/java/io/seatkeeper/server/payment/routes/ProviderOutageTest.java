@@ -204,6 +204,19 @@ class ProviderOutageTest {
   }
 
   @Test
+  void shouldKeepTheSeatsOfABuyerWhoIsBackFromTheBankAndReadsTheOrder() {
+    pay(order, ScriptedBank.SLOW);
+    server.advance(Duration.ofMinutes(12));
+    Opened other = shop.order("Stalls-A-2");
+
+    for (int attempt = 0; attempt < 3; attempt++) {
+      pay(other, ScriptedBank.SILENT);
+    }
+
+    Until.holds("the order is extended again", () -> minutesLeft() == 10);
+  }
+
+  @Test
   void shouldLetTheOrderExpireIfTheProviderIsBackInTime() {
     payInVain(1);
     pay(shop.order("Stalls-A-2"), ScriptedBank.QUICK);

@@ -134,6 +134,11 @@ class UnmatchedPaymentTest {
   }
 
   @Test
+  void shouldRejectTheDismissalOfAPaymentThatWasNeverListed() {
+    assertThat(server.delete(LIST + "/pi_typo").code()).isEqualTo("PAYMENT_UNKNOWN");
+  }
+
+  @Test
   void shouldLeaveTheDecisionToRefundToStaff() {
     OrderName order = new OrderName(shop.event(), "LOST-4");
 

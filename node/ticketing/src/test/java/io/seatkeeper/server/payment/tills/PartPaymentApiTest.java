@@ -223,6 +223,27 @@ class PartPaymentApiTest {
   }
 
   @Test
+  void shouldSayThatACardWasNotTriedAfterTwentyDeclines() {
+    reserve();
+    for (int attempt = 0; attempt < 20; attempt++) {
+      assertThat(shop.pay(order, TestCard.DECLINED).code()).isEqualTo("CARD_DECLINED");
+    }
+
+    assertThat(shop.pay(order, TestCard.SUCCEEDS).code()).isEqualTo("TOO_MANY_DECLINES");
+  }
+
+  @Test
+  void shouldListADuplicateBeforeThePaymentsThatARefundUsesUp() {
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    succeeded(shop.step(order, "payments", "{\"payment\":\"twice\"}"));
+
+    assertThat(json(server.get(shop.path(order, "/refund"))).getJsonArray("payments"))
+        .containsExactly(
+            JsonObject.of("left", 6750, "automatic", false),
+            JsonObject.of("left", 6750, "automatic", true));
+  }
+
+  @Test
   void shouldRefundAReservationToTheCardThatPaidIt() {
     reserve();
     succeeded(shop.pay(order, TestCard.SUCCEEDS));
