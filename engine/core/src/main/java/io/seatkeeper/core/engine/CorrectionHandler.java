@@ -404,7 +404,7 @@ final class CorrectionHandler {
                 event -> resale || left.stream().noneMatch(line -> line.event() == event));
       }
       if (VersionedFeature.MOVED_GOODWILL.isEnabledAt(state.featureVersion())) {
-        correctedOrder = OrderAccounting.moveGoodwill(correctedOrder, taken);
+        correctedOrder = OrderAccounting.moveGoodwill(correctedOrder);
       }
       // Only the conversion needs the earlier lines, to number the tickets.
       if (VersionedFeature.TICKET_HOLDERS.isEnabledAt(state.featureVersion())

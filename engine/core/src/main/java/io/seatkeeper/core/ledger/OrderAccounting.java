@@ -38,17 +38,24 @@ public final class OrderAccounting {
     return applyCorrection(order, order.lines(), corrections, order.changedWallMillis());
   }
 
-  /** Moves goodwill to the events of new tickets, as far as it exceeds what is left in its own. */
-  public static OrderView moveGoodwill(OrderView order, List<OrderLine> taken) {
+  /**
+   * Moves the goodwill that exceeds what is left in its event to the events of the order's tickets,
+   * the newest first.
+   */
+  public static OrderView moveGoodwill(OrderView order) {
+    List<Integer> targets =
+        order.lines().reversed().stream().map(OrderLine::event).distinct().toList();
     OrderView next = order;
     for (int event : order.events()) {
-      for (OrderLine line : taken) {
-        long share = Math.max(0, Math.min(-next.amountIn(event), next.amountIn(line.event())));
-        OrderCorrectionHistory corrections =
-            next.corrections()
-                .withoutGoodwill(share, other -> other == event)
-                .withCorrection(line.event(), -share);
-        next = applyCorrection(next, next.lines(), corrections, next.changedWallMillis());
+      for (int target : targets) {
+        long share = Math.max(0, Math.min(-next.amountIn(event), next.amountIn(target)));
+        if (share > 0) {
+          OrderCorrectionHistory corrections =
+              next.corrections()
+                  .withoutGoodwill(share, other -> other == event)
+                  .withCorrection(target, -share);
+          next = applyCorrection(next, next.lines(), corrections, next.changedWallMillis());
+        }
       }
     }
     return next;

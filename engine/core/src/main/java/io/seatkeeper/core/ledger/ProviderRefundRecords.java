@@ -8,9 +8,8 @@ import io.seatkeeper.core.order.Stamp;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.version.VersionedFeature;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -19,34 +18,33 @@ import java.util.stream.Stream;
  */
 record ProviderRefundRecords(int featureVersion, Stamp stamp) {
   /**
-   * The refund's share of each payment. A till may have refunded a part of the named payment, so
-   * what that has not left is taken from the order's others. The rest overdraws the named one.
+   * The refund's share of each payment. It is recorded whole on the named payment if the order may
+   * be overdrawn. Otherwise, what that has not left is taken from the order's others.
    *
    * @return empty if the order does not have the payment, or can record none of the amount
    */
   List<Movement> sharesOf(RecordProviderRefund command, OrderView order) {
     List<String> payments = order.payments().stream().map(Movement::payment).toList();
-    List<String> sources =
-        payments.contains(command.payment())
-            ? Stream.concat(Stream.of(command.payment()), payments.stream()).distinct().toList()
-            : List.of(command.payment());
-    Map<String, Long> shares = new LinkedHashMap<>();
-    long rest = command.amount();
-    for (String payment : sources) {
-      long share = Math.min(rest, order.leftOf(payment));
-      shares.put(payment, share);
-      rest -= share;
-    }
     if (VersionedFeature.OVERDRAFTS.isEnabledAt(featureVersion)
         && payments.contains(command.payment())
         && order.wasCaptured()
         && !command.keepsTickets()) {
-      shares.merge(command.payment(), rest, Long::sum);
+      return List.of(Movement.refund(command.refund(), command.payment(), command.amount(), stamp));
     }
-    return shares.entrySet().stream()
-        .filter(share -> share.getValue() > 0)
-        .map(share -> Movement.refund(command.refund(), share.getKey(), share.getValue(), stamp))
-        .toList();
+    List<String> sources =
+        payments.contains(command.payment())
+            ? Stream.concat(Stream.of(command.payment()), payments.stream()).distinct().toList()
+            : List.of(command.payment());
+    List<Movement> shares = new ArrayList<>();
+    long rest = command.amount();
+    for (String payment : sources) {
+      long share = Math.min(rest, order.leftOf(payment));
+      if (share > 0) {
+        shares.add(Movement.refund(command.refund(), payment, share, stamp));
+        rest -= share;
+      }
+    }
+    return shares;
   }
 
   /** The order afterwards. It ends if it loses its last money, and that was not all due. */

@@ -201,7 +201,7 @@ public enum VersionedFeature {
   /** A provider's refund or chargeback is recorded in full, even beyond the order's money. */
   OVERDRAFTS(35),
 
-  /** Goodwill follows the tickets that an exchange moves to another date. */
+  /** Goodwill that exceeds what is left in its date moves to the order's other dates. */
   MOVED_GOODWILL(35);
 
   private final int since;

@@ -84,6 +84,18 @@ final class OverdraftTest {
   }
 
   @Test
+  void shouldRecordAChargebackOnItsOwnPaymentAndSetItAgainstTheOthers() {
+    sale.addSeat(sale.event, 2, 4000);
+    sale.run(sale.part("transfer", 4000));
+
+    refundAndChargeBack(3000);
+
+    assertThat(sale.movements()).endsWith("CHARGEBACK dispute/1 " + TOTAL);
+    assertThat(sale.order().leftOf("transfer")).isEqualTo(1000);
+    assertThat(sale.order().hasTickets()).isTrue();
+  }
+
+  @Test
   void shouldKeepWhatTheBuyerPaysBack() {
     refundAndChargeBack(3000);
 

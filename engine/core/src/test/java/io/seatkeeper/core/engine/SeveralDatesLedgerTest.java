@@ -95,6 +95,16 @@ final class SeveralDatesLedgerTest {
   }
 
   @Test
+  void shouldGiveGoodwillUnderADateWhoseTicketsHaveMoved() {
+    shard.done(new SwitchFeatureVersion(VersionedFeature.MOVED_GOODWILL.sinceVersion()));
+    shard.done(moveBothSeats(5150));
+
+    giveGoodwill(500);
+
+    assertThat(order().total()).isEqualTo(13_500 - 500);
+  }
+
+  @Test
   void shouldRejectAnExchangeForLessThanTheGoodwill() {
     shard.done(new SwitchFeatureVersion(VersionedFeature.MOVED_GOODWILL.sinceVersion()));
     giveGoodwill(10_000);

@@ -326,7 +326,7 @@ final class CorrectionRules {
       }
     }
     if (shard.featureVersion >= 35) {
-      CorrectedCopies.moveGoodwill(adjustments, order, lines, allReturned, takenLines);
+      CorrectedCopies.moveGoodwill(adjustments, order, lines, allReturned);
     }
     long total = order.orderFee();
     for (OrderLine line : lines) {

@@ -78,23 +78,22 @@ public record CorrectedCopies(long wallMillis) {
   }
 
   /**
-   * The new tickets' events take over the goodwill that exceeds the cost of any other.
+   * The tickets' events take over the goodwill that exceeds the cost of any other.
    *
-   * @param lines the order's lines after the exchange
+   * @param lines the order's lines after the correction
    * @param returned all that it has ever returned
    */
   public static void moveGoodwill(
       List<Adjustment> adjustments,
       OrderView order,
       List<OrderLine> lines,
-      List<OrderLine> returned,
-      List<OrderLine> taken) {
+      List<OrderLine> returned) {
     Map<Integer, Long> costs = new LinkedHashMap<>(Map.of(order.event(), order.orderFee()));
     lines.forEach(line -> costs.merge(line.event(), line.amount(), Long::sum));
     returned.forEach(line -> costs.putIfAbsent(line.event(), 0L));
     adjustments.forEach(each -> costs.merge(each.event(), each.amount(), Long::sum));
     for (int from : List.copyOf(costs.keySet())) {
-      for (OrderLine line : taken) {
+      for (OrderLine line : lines.reversed()) {
         long moved = Math.min(-costs.getOrDefault(from, 0L), costs.getOrDefault(line.event(), 0L));
         if (moved > 0) {
           takeBackGoodwill(adjustments, event -> event == from, moved);

@@ -179,8 +179,7 @@ public record RefundRules(ModelOrders shard, PaymentRules payments) {
     if (left.containsKey(command.payment())) {
       sources.putAll(left);
       if (shard.featureVersion() >= 35 && order.wasCaptured() && !command.keepsTickets()) {
-        long missing = command.amount() - BalanceRules.netPaid(order);
-        sources.merge(command.payment(), Math.max(0, missing), Long::sum);
+        sources.put(command.payment(), command.amount());
       }
     }
     List<Movement> shares = new ArrayList<>();
