@@ -53,6 +53,7 @@ export function renderLedger(order, ledger, zone) {
     return nothing;
   }
   const price = pricesOf(order);
+  const left = ledger.movements.reduce((sum, { net }) => sum + net, 0);
   return html`<section class="card stack tight"><h3>${text('movements')}</h3><ol id="movements">${ledger.movements.map((movement) => {
     const { kind, amount, net, reference, at, by, lines } = movement;
     const name = hasText('orders', `movement.${kind}`) ? text(`movement.${kind}`) : kind;
@@ -62,7 +63,8 @@ export function renderLedger(order, ledger, zone) {
       <p class="hint">${facts.filter(Boolean).join(' · ')}</p>
       ${lines.length > 0 ? html`<p class="hint">${linesName(lines)}</p>` : nothing}
       ${reference && !OWN_REFERENCE.test(reference) ? html`<p class="hint"><code>${reference}</code></p>` : nothing}</li>`;
-  })}</ol></section>`;
+  })}</ol>
+    ${left < 0 ? html`<p class="notice warn line ends" id="returned-twice">${books('returnedTwice')} <b>${price(-left)}</b></p>` : nothing}</section>`;
 }
 
 /** @param {Movement} movement */

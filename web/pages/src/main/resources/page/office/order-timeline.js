@@ -127,7 +127,7 @@ function nameSettlements(order, settlements) {
   const { refunds, failedRefunds } = order;
   if (!failedRefunds && [0, settlements.length].includes(refunds.length)) {
     settlements.forEach((entry, at) => Object.assign(entry, refunds[at]
-      ? { title: text('state.refunded'), note: pricesOf(order)(refunds[at].amount) } : { title: text('timeline.paid'), tone: 'good' }));
+      ? { title: refunds[at].refund.startsWith('dispute/') ? text('movement.chargeback') : text('state.refunded'), note: pricesOf(order)(refunds[at].amount) } : { title: text('timeline.paid'), tone: 'good' }));
   }
 }
 

@@ -169,8 +169,20 @@ final class Books {
     return net(_ -> true);
   }
 
+  /** What went back beyond some payments is taken from the others, the earliest first. */
   long leftOf(Payment payment) {
-    return Math.max(0, net(each -> payment.equals(each.payment)));
+    List<Payment> counted = payments().stream().filter(each -> !isDuplicate(each)).toList();
+    long beyond = -counted.stream().mapToLong(each -> Math.min(0, netOf(each))).sum();
+    long before =
+        counted.stream()
+            .filter(each -> each.number() < payment.number())
+            .mapToLong(each -> Math.max(0, netOf(each)))
+            .sum();
+    return Math.max(0, netOf(payment) - (isDuplicate(payment) ? 0 : Math.max(0, beyond - before)));
+  }
+
+  private long netOf(Payment payment) {
+    return net(each -> payment.equals(each.payment));
   }
 
   /** What is left of the payments that count towards the price. */

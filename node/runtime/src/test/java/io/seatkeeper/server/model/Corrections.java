@@ -56,7 +56,7 @@ final class Corrections {
           JsonObject body = choice.body().put("kept", kept);
           boolean keepsDate =
               order.seats.stream().filter(seat -> seat.event() == ticket.event()).count() > 1;
-          if (keepsDate && order.overdrawnWithout(List.of(ticket)) > kept) {
+          if (keepsDate && ticket.amount() - kept > order.roomForGoodwillIn(ticket.event())) {
             reject(run, order, body);
           } else if (correct(run, order, ticket, ticket.event(), body)) {
             order.remove(List.of(ticket), kept);
@@ -64,15 +64,14 @@ final class Corrections {
         });
   }
 
-  /** Lowers the total by at most what the order has in its first date. */
   static void allow(Run run) {
-    run.order(order -> isPaid(order) && order.totalIn(order.event) > 0)
+    run.order(order -> isPaid(order) && order.roomForGoodwillIn(order.event) > 0)
         .ifPresent(order -> {
-          long most = order.totalIn(order.event);
+          long most = order.roomForGoodwillIn(order.event);
           long allowance = run.random.nextInt(8) == 0 ? most : 1 + run.random.nextLong(most) / 2;
           boolean refunds = run.random.nextBoolean();
           run.step(order, "corrections", JsonObject.of("allowance", allowance, "refund", refunds));
-          order.adjustments.add(order.event, -allowance);
+          order.giveGoodwill(allowance);
           if (refunds) {
             order.refundAutomatically();
           }

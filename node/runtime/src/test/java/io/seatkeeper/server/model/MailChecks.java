@@ -67,7 +67,8 @@ final class MailChecks {
   }
 
   private static void check(Order order, List<Mail> mails) {
-    long refunded = order.books.refunded() - order.books.chargedBack();
+    long refunded =
+        Math.min(order.books.refunded() - order.books.chargedBack(), order.books.taken());
     long back = refunded + order.due();
     // What a bank takes or sends back can overtake a promise, which the mails then still contain.
     boolean overtaken = order.books.has(each -> each.is(Kind.CHARGEBACK, Kind.REVERSAL));

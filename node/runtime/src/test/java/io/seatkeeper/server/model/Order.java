@@ -259,6 +259,10 @@ final class Order {
    * @param kept the retained part of their price
    */
   void remove(List<Ticket> returned, long kept) {
+    remove(returned, kept, false);
+  }
+
+  private void remove(List<Ticket> returned, long kept, boolean resale) {
     books.retain(kept);
     if (returned.size() == seats.size()) {
       adjustments.sinceEnd = kept;
@@ -268,29 +272,48 @@ final class Order {
       seats.removeAll(returned);
       // The buyer has had that much of the refund already.
       for (Event date : events) {
-        adjustments.withdrawGoodwill(Math.max(0, -totalIn(date)), date::equals);
+        if (resale || !hasSeatIn(date)) {
+          adjustments.withdrawGoodwill(Math.max(0, -totalIn(date)), date::equals);
+        }
       }
+      moveGoodwill();
       countDeposits();
     }
   }
 
-  /** Moves a ticket, and with it the goodwill that its date no longer covers. */
   void exchange(Ticket ticket, Event to, String label, long amount) {
-    Event from = ticket.event();
     ticket.moveTo(to, label, amount);
     events.add(to);
-    long goodwill = Math.max(0, -totalIn(from));
-    adjustments.withdrawGoodwill(goodwill, from::equals);
-    adjustments.add(to, -goodwill);
+    moveGoodwill();
     countDeposits();
   }
 
-  /** By how much the goodwill in a date exceeds what the order would have left there. */
-  long overdrawnWithout(List<Ticket> returned) {
-    long price = returned.stream().mapToLong(Ticket::amount).sum();
-    return returned.isEmpty() || returned.size() == seats.size()
-        ? 0
-        : Math.max(0, price - totalIn(returned.getFirst().event()));
+  void giveGoodwill(long amount) {
+    adjustments.add(event, -amount);
+    moveGoodwill();
+  }
+
+  /** The other date takes over the goodwill that exceeds what is left in one. */
+  private void moveGoodwill() {
+    for (Event from : events) {
+      for (Event to : events) {
+        long goodwill = to == from ? 0 : Math.max(0, -totalIn(from));
+        adjustments.withdrawGoodwill(goodwill, from::equals);
+        adjustments.add(to, -goodwill);
+      }
+    }
+  }
+
+  boolean hasSeatIn(Event date) {
+    return seats.stream().anyMatch(seat -> seat.event() == date);
+  }
+
+  /** The goodwill that a date can bear, with the help of the other dates that have tickets. */
+  long roomForGoodwillIn(Event date) {
+    return events.stream()
+        .filter(each -> each == date || hasSeatIn(each))
+        .mapToLong(this::totalIn)
+        .sum();
   }
 
   /**
@@ -302,7 +325,7 @@ final class Order {
     long refund = first.amount();
     first.moveTo(first.event(), first.label(), ticket.amount());
     ticket.moveTo(ticket.event(), ticket.label(), refund);
-    remove(List.of(ticket));
+    remove(List.of(ticket), 0, true);
     resold = true;
     return refund;
   }

@@ -99,20 +99,26 @@ final class ProviderEvents {
    * after a refund at a till, in the provider's dashboard.
    */
   static void returnTwice(Run run) {
-    run.order(order ->
-            order.byCard()
-                && order.books.payments().size() == 1
-                && order.books.refunded() > 0
-                && !order.isDisputed()
-                && isDisputable(order))
-        .ifPresent(order -> {
-          Payment source = order.books.payments().getFirst();
-          boolean atTills =
-              order.books.refunds().stream().noneMatch(refund -> refund.method.till().isEmpty());
-          if (atTills && !isRefundedByHand(order)) {
-            refund(run, order, source, order.books.taken());
+    run.pick(
+            run.ledger.orders.stream()
+                .filter(order -> !order.isDisputed() && isDisputable(order))
+                .flatMap(
+                    order -> order.books.refunds().stream().map(each -> new Entry(order, each)))
+                .toList(),
+            entry -> entry.movement.source().byProvider())
+        .ifPresent(entry -> {
+          Order order = entry.order;
+          Payment source = entry.movement.source();
+          long amount =
+              order.books.movements().stream()
+                  .filter(each -> each.isPayment() && source.equals(each.payment))
+                  .mapToLong(each -> each.amount)
+                  .sum();
+          if (order.books.refunds().stream().noneMatch(refund -> refund.method.till().isEmpty())
+              && !isRefundedByHand(order)) {
+            refund(run, order, source, amount);
           } else {
-            loseDispute(run, order, source, order.books.taken());
+            loseDispute(run, order, source, amount);
           }
         });
   }

@@ -28,9 +28,11 @@ final class SettlementChecks {
   /** An order's money belongs to its first date, and each ticket to its own. */
   static void ofEvents(Run run, List<Event> group) {
     List<Order> orders = run.ledger.ordersOf(group);
-    // The manual does not say which date has the retained fees and the goodwill of a shared order.
+    // The manual does not say which date has the retained fees of a shared order that has ended.
     boolean separable =
-        orders.stream().allMatch(order -> order.events.size() == 1 || order.adjustments.isEmpty());
+        orders.stream()
+            .allMatch(order ->
+                order.events.size() == 1 || order.is(Stage.BOOKED) || order.adjustments.isEmpty());
     Figures totals = new Figures();
     for (Event event : group) {
       List<JsonObject> sheets = objects(MoneyChecks.read(run, event, "/settlement"), "sheets");

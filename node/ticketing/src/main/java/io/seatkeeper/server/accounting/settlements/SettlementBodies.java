@@ -106,7 +106,8 @@ public final class SettlementBodies {
           @Nullable Long deposits,
       @ApiDoc(
               "What buyers got back beyond their payments, such as by a chargeback of money that"
-                  + " was already refunded; absent for none.")
+                  + " was already refunded; absent for none. Negative if it came back within the"
+                  + " dates.")
           @Nullable Long returnedTwice) {}
 
   /** Identical tickets, or one kind of order-level amount. */

@@ -11,6 +11,7 @@ import io.seatkeeper.server.accounting.ledger.OrderCashFlow.UndoneRefund;
 import io.seatkeeper.server.accounting.receipts.PaidOrders.Account;
 import io.seatkeeper.server.accounting.receipts.ReceiptAmounts;
 import io.seatkeeper.server.accounting.receipts.ReceiptEventDetails;
+import io.seatkeeper.server.accounting.settlements.EventShares.EventShare;
 import io.seatkeeper.server.accounting.settlements.SettlementBodies.BooksEvening;
 import io.seatkeeper.server.accounting.settlements.SettlementBodies.BooksMoney;
 import io.seatkeeper.server.accounting.settlements.SettlementBodies.BooksRow;
@@ -93,8 +94,7 @@ final class SettlementTotals {
   }
 
   /**
-   * Adds the selected parts of an order. Its payments and order-level amounts belong to its first
-   * event.
+   * Adds the selected parts of an order. Its payments and its order fee belong to its first event.
    *
    * @param times selects changes and movements by wall time
    * @param events selects tickets by event
@@ -103,6 +103,7 @@ final class SettlementTotals {
     OrderView order = account.order();
     if (events.test(order.event())) {
       addUndoneRefunds(order, times);
+      addOverdraft(order, times);
     }
     if (account.changes().isEmpty()) {
       addWithoutReceipts(order, times, events);
@@ -110,18 +111,19 @@ final class SettlementTotals {
     }
     String paidBy = order.isFree() ? "" : tills.paymentMethodOf(order);
     List<List<Share>> shares = OrderCashFlow.sharesByChange(order, account.changes());
+    EventShares eventShares = new EventShares(order);
     long openAmount = 0;
     for (int i = 0; i < shares.size(); i++) {
       ReceiptAmounts change = account.changes().get(i);
       boolean ownsMoney = events.test(order.event());
       long settled = ownsMoney ? addShares(order, shares.get(i), change.wallMillis(), times) : 0;
+      List<EventShare> charges = eventShares.divide(change);
       if (times.test(change.wallMillis())) {
-        add(account, change, paidBy, events);
+        add(account, charges, paidBy, events);
         // A duplicate payment goes back in full, even while its order owes something.
         long duplicates = ownsMoney ? duplicatesAmong(order, shares.get(i)) : 0;
         toReturn += duplicates;
         long overdraft = ownsMoney && i == shares.size() - 1 ? order.overdraft() : 0;
-        returnedTwice += overdraft;
         openAmount += ownsMoney ? change.gross() - settled + duplicates - overdraft : 0;
       }
     }
@@ -151,9 +153,19 @@ final class SettlementTotals {
       }
     } else if (events.test(order.event())) {
       long left = addShares(order, shares, opened, times);
-      if (times.test(timeOf(order.movements().getFirst(), opened))) {
-        toReturn += left + order.overdraft();
-        returnedTwice += order.overdraft();
+      toReturn +=
+          times.test(timeOf(order.movements().getFirst(), opened)) ? left + order.overdraft() : 0;
+    }
+  }
+
+  /** An overdraft belongs to the times of the movements that caused and settled it. */
+  private void addOverdraft(OrderView order, LongPredicate times) {
+    long balance = 0;
+    for (Movement movement : order.movements()) {
+      long before = balance;
+      balance += OrderCashFlow.isOfDuplicate(order, movement) ? 0 : movement.net();
+      if (movement.stamp() != null && times.test(movement.stamp().wallMillis())) {
+        returnedTwice += Math.min(0, before) - Math.min(0, balance);
       }
     }
   }
@@ -180,21 +192,20 @@ final class SettlementTotals {
   /**
    * Nets the charges first, so that an exchange for an equivalent seat does not count as a return.
    */
-  private void add(Account account, ReceiptAmounts change, String paidBy, IntPredicate events) {
+  private void add(Account account, List<EventShare> charges, String paidBy, IntPredicate events) {
     Map<RowKey, RowDelta> deltas = new HashMap<>();
-    long[] tax = change.taxOfCharges();
-    for (int i = 0; i < tax.length; i++) {
-      TaxedPriceComponent charge = change.charges().get(i);
+    for (EventShare share : charges) {
+      TaxedPriceComponent charge = share.charge();
       OrderLine line = charge.line() == null ? charge.feeOf() : charge.line();
-      int event = line == null ? account.order().event() : line.event();
+      int event = share.event();
       if (events.test(event)) {
         boolean fee = charge.kind() == TaxedPriceComponent.Kind.FEE;
         RowDelta net =
             new RowDelta(
                 charge.line() == null ? 0 : charge.quantity(),
-                fee ? 0 : charge.amount(),
-                fee ? charge.amount() : 0,
-                tax[i]);
+                fee ? 0 : share.amount(),
+                fee ? share.amount() : 0,
+                share.tax());
         deltas.merge(rowKey(account, charge, line, paidBy), net, RowDelta::plus);
         taxes.merge(new BigDecimal(charge.rate().percent()), net.toSums(), BooksSums::plus);
         byEvent.merge(account.shows().apply(event), net.toSums(), BooksSums::plus);

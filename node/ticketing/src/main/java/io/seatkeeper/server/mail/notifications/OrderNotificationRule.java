@@ -198,9 +198,9 @@ final class OrderNotificationRule {
     return order.refundDue() + refundedAmount(order);
   }
 
-  /** Excludes chargebacks. */
+  /** Excludes chargebacks, and money that was refunded twice. */
   private static long refundedAmount(OrderView order) {
-    return order.refunded() - Chargebacks.amountOf(order);
+    return Math.min(order.refunded() - Chargebacks.amountOf(order), order.totalPaid());
   }
 
   /** The notified state to store once a mail about the order is sent. */

@@ -188,7 +188,7 @@ record UnticketedEmails(
       body.paragraph(texts.reservationEnded(order.reference()));
     } else if (wasReserved) {
       body.paragraph(texts.reservationCancelled(order.reference()));
-    } else if (Chargebacks.tookLastMoneyOf(order)) {
+    } else if (Chargebacks.haveEnded(order)) {
       body.paragraph(texts.chargedBackNotice(order.reference()));
     } else {
       body.paragraph(texts.cancelledNotice(order.reference()));

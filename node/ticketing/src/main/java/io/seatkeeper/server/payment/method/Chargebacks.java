@@ -1,5 +1,6 @@
 package io.seatkeeper.server.payment.method;
 
+import io.seatkeeper.core.order.IssuedFacts;
 import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.state.OrderView;
 import java.util.List;
@@ -14,10 +15,12 @@ public final class Chargebacks {
     return of(order).mapToLong(Movement::amount).sum();
   }
 
-  /** The same for one of its payments. */
-  public static long amountOf(OrderView order, String payment) {
+  /** The same for one of its payments, as far as it was recorded before a time. */
+  public static long amountBefore(OrderView order, String payment, long wallMillis) {
     return of(order)
         .filter(chargeback -> chargeback.payment().equals(payment))
+        .filter(chargeback ->
+            chargeback.stamp() == null || chargeback.stamp().wallMillis() < wallMillis)
         .mapToLong(Movement::amount)
         .sum();
   }
@@ -26,11 +29,15 @@ public final class Chargebacks {
     return order.refunds().stream().filter(refund -> refund.kind() == Movement.Kind.CHARGEBACK);
   }
 
-  public static boolean tookLastMoneyOf(OrderView order) {
-    List<Movement> refunds = order.refunds();
+  /** Whether a chargeback ended the order, and did not just follow its cancellation. */
+  public static boolean haveEnded(OrderView order) {
+    IssuedFacts facts = order.issued();
     return order.netPaid() == 0
-        && !refunds.isEmpty()
-        && refunds.getLast().kind() == Movement.Kind.CHARGEBACK;
+        && of(order)
+            .anyMatch(chargeback ->
+                chargeback.stamp() == null
+                    || facts == null
+                    || chargeback.stamp().wallMillis() == facts.endedWallMillis());
   }
 
   /**

@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tells from the payments that buyers attempt on this node whether a mode's provider is down.
- * Background checks do not count: many need no call, and one odd payment can fail them for days.
+ * Tells from the payments that buyers attempt or await on this node whether a mode's provider is
+ * down. Background checks do not count: many need no call, and one odd payment can fail them for
+ * days.
  */
 public final class ProviderOutages {
   /** Fewer may be bad luck. */

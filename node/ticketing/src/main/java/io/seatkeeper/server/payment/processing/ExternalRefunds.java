@@ -8,6 +8,7 @@ import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.payment.Dispute;
+import io.seatkeeper.server.payment.MadeRefund;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.method.Chargebacks;
 import io.seatkeeper.server.payment.processing.PaymentOrderAccess.OrderContext;
@@ -25,14 +26,21 @@ import org.slf4j.LoggerFactory;
 record ExternalRefunds(PaymentOrderAccess orders) {
   private static final Logger LOG = LoggerFactory.getLogger(ExternalRefunds.class);
 
-  /** Records a completed refund. */
-  void recordRefund(OrderName name, String refund, String payment, long amount)
+  /**
+   * Records a completed refund.
+   *
+   * @param amount the part of it that staff have not recorded by hand
+   */
+  void recordRefund(OrderName name, MadeRefund refund, String payment, long amount)
       throws InterruptedException {
     OrderView order = findUnlessPending(name);
     if (order != null) {
-      // No provider refunds what a bank has taken. Such a refund is how a prevented dispute ended.
-      long refundable = order.amountOf(payment) - Chargebacks.amountOf(order, payment);
-      record(name, order, refund, payment, Math.min(amount, refundable), false);
+      // No provider refunds what a bank has taken already, so that is how a prevented dispute
+      // ended.
+      long refundable =
+          order.amountOf(payment)
+              - Chargebacks.amountBefore(order, payment, refund.createdMillis());
+      record(name, order, refund.refund(), payment, Math.min(amount, refundable), false);
     }
   }
 

@@ -58,6 +58,10 @@ public final class PaymentProcessor implements AutoCloseable {
   private static final long PAUSE_MILLIS = 200;
   private static final int UNLIMITED_READS_PER_SECOND = 32;
   private static final int MAX_REFRESHED = 10_000;
+
+  /** Whoever read an order this recently counts as waiting for its payment. */
+  private static final long AWAITED_NANOS = Duration.ofMinutes(1).toNanos();
+
   private static final long REFRESH_NANOS = Duration.ofSeconds(5).toNanos();
 
   /** The states in which a payment taken at a till is not yet recorded in the log. */
@@ -260,10 +264,26 @@ public final class PaymentProcessor implements AutoCloseable {
           : ReconcileResult.RECONCILED;
     } catch (UnansweredException e) {
       recordUnanswered(name, e);
+      countAsOutageIfAwaited(name);
       return ReconcileResult.UNKNOWN;
     } catch (NotDoneException e) {
       LOG.info("The payment of {} has stalled: {}", name, e.getMessage());
       return ReconcileResult.UNKNOWN;
+    }
+  }
+
+  /** A buyer who is back from the bank waits for this lookup as others do for their payment. */
+  private void countAsOutageIfAwaited(OrderName name) {
+    Long lastRead;
+    synchronized (refreshedNanos) {
+      lastRead = refreshedNanos.get(name);
+    }
+    OrderContext context = lastRead == null ? null : orders.find(name);
+    if (lastRead != null
+        && time.nanos() - lastRead < AWAITED_NANOS
+        && context != null
+        && context.order().state() == OrderState.OPEN) {
+      outages.onNoAnswer(context.mode());
     }
   }
 

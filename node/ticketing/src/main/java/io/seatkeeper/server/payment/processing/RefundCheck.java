@@ -84,8 +84,7 @@ final class RefundCheck {
         case UNDER_WAY -> {}
         case FAILED -> recordFailure(name, now.order(), payment, refund);
         case RETURNED ->
-            external.recordRefund(
-                name, refund.refund(), payment, newAmount(name, now, payment, refund));
+            external.recordRefund(name, refund, payment, newAmount(name, now, payment, refund));
       }
     }
   }

@@ -7,6 +7,7 @@ import io.seatkeeper.core.command.OrderCommand.CancelOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.server.payment.Dispute;
+import io.seatkeeper.server.payment.MadeRefund;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.method.Chargebacks;
 import io.seatkeeper.server.payment.processing.ProviderEventHandler.Verdict;
@@ -30,6 +31,17 @@ class ChargebackTest extends ProviderNewsFixture {
     report(order, returned("re_1", 2000));
 
     report(order, lost("paid", 5000));
+
+    assertOrder(order, OrderState.REFUNDED, 7000, 0);
+  }
+
+  @Test
+  void shouldCountAnEarlierRefundThatIsReportedAfterTheChargeback() throws InterruptedException {
+    OrderName order = paid();
+    long minuteAgo = fixture.order(order).changedWallMillis() - 60_000;
+    report(order, lost("paid", 5000));
+
+    report(order, new MadeRefund("re_1", 2000, MadeRefund.State.RETURNED, minuteAgo));
 
     assertOrder(order, OrderState.REFUNDED, 7000, 0);
   }

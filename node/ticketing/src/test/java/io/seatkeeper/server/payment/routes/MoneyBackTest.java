@@ -18,6 +18,8 @@ import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -100,6 +102,31 @@ class MoneyBackTest {
     assertThat(awaitMail(address, 2))
         .contains("was disputed", "no longer valid")
         .doesNotContain("67.50");
+  }
+
+  @Test
+  void shouldSettleMoneyThatWentBackTwiceOnTheDayOfTheChargeback() throws InterruptedException {
+    refundInDashboard(PRICE);
+    awaitMail(address, 2);
+    LocalDate refunded = today();
+    server.advance(Duration.ofDays(3));
+
+    decideDispute(Dispute.State.LOST);
+
+    assertThat(sheetOf(today()).getLong("returnedTwice")).isEqualTo(PRICE);
+    assertThat(sheetOf(today()).getLong("otherDates")).isZero();
+    assertThat(sheetOf(refunded).getLong("returnedTwice")).isNull();
+  }
+
+  private static LocalDate today() {
+    return LocalDate.ofInstant(server.time().instant(), ZoneOffset.UTC);
+  }
+
+  private static JsonObject sheetOf(LocalDate day) {
+    String path = "/v1/settlement?timeZone=UTC&from=" + day + "&until=" + day;
+    return new JsonObject(succeeded(server.get(path)).body())
+        .getJsonArray("sheets")
+        .getJsonObject(0);
   }
 
   @Test

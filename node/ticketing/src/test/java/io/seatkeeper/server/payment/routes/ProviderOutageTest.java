@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Orders have ten minutes, and the provider does not answer. */
 class ProviderOutageTest {
   private static final Duration UNTIL_LAST_MINUTE = Duration.ofMinutes(9);
+  private static final ScriptedBank BANK = new ScriptedBank();
 
   @TempDir private static Path directory;
   @AutoClose private static TestServer server;
@@ -28,8 +30,7 @@ class ProviderOutageTest {
 
   @BeforeAll
   static void start() {
-    server =
-        TestServer.start(TestServer.adjustableConfig(directory), new ScriptedBank().settings());
+    server = TestServer.start(TestServer.adjustableConfig(directory), BANK.settings());
   }
 
   @BeforeEach
@@ -207,13 +208,10 @@ class ProviderOutageTest {
   void shouldKeepTheSeatsOfABuyerWhoIsBackFromTheBankAndReadsTheOrder() {
     pay(order, ScriptedBank.SLOW);
     server.advance(Duration.ofMinutes(12));
-    Opened other = shop.order("Stalls-A-2");
 
-    for (int attempt = 0; attempt < 3; attempt++) {
-      pay(other, ScriptedBank.SILENT);
-    }
+    BANK.stopAnswering(new OrderName(shop.event(), order.order()));
 
-    Until.holds("the order is extended again", () -> minutesLeft() == 10);
+    server.advanceUntil("it is extended again", Duration.ofMillis(200), () -> minutesLeft() == 10);
   }
 
   @Test

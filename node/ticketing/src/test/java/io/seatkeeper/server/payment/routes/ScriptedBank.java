@@ -50,6 +50,7 @@ public final class ScriptedBank implements PaymentProvider {
   private final Map<String, RuntimeException> refundFailures = new HashMap<>();
   private final Map<String, Integer> refundAttempts = new HashMap<>();
   private final Set<OrderName> unlisted = new HashSet<>();
+  private final Set<OrderName> unreachable = new HashSet<>();
   private final List<PaymentNews> listeners = new CopyOnWriteArrayList<>();
 
   public PaymentSettings settings() {
@@ -68,6 +69,11 @@ public final class ScriptedBank implements PaymentProvider {
   /** From now on, requests for the order's refunds get no answer. */
   synchronized void stopListingRefunds(OrderName order) {
     unlisted.add(order);
+  }
+
+  /** From now on, lookups of the order's payment get no answer. */
+  synchronized void stopAnswering(OrderName order) {
+    unreachable.add(order);
   }
 
   /** Has every attempt to refund the order fail so; null lets them through again. */
@@ -214,6 +220,9 @@ public final class ScriptedBank implements PaymentProvider {
   @Override
   public synchronized Standing find(Charge charge) {
     lookups.merge(charge.name(), 1, Integer::sum);
+    if (unreachable.contains(charge.name())) {
+      throw new UnansweredException("The bank is down.");
+    }
     return payments.getOrDefault(charge.name(), new Standing.Unknown());
   }
 
