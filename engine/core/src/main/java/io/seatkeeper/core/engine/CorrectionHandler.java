@@ -390,22 +390,13 @@ final class CorrectionHandler {
       List<OrderLine> lines = new ArrayList<>(left);
       lines.addAll(taken);
       OrderView correctedOrder =
-          OrderAccounting.applyCorrection(
-              order,
-              lines,
-              OrderAccounting.correctionsSoFar(order)
-                  .withCorrection(atPaidPrices(returned), command.kept())
-                  .withCorrection(command.event(), -command.allowance()),
-              wallMillis);
-      if (transitions.stamp() != null && taken.isEmpty() && command.allowance() == 0) {
-        correctedOrder =
-            OrderAccounting.offsetGoodwill(
-                correctedOrder,
-                event -> resale || left.stream().noneMatch(line -> line.event() == event));
-      }
-      if (VersionedFeature.MOVED_GOODWILL.isEnabledAt(state.featureVersion())) {
-        correctedOrder = OrderAccounting.moveGoodwill(correctedOrder);
-      }
+          withGoodwill(
+              OrderAccounting.applyCorrection(
+                  order,
+                  lines,
+                  OrderAccounting.correctionsSoFar(order)
+                      .withCorrection(atPaidPrices(returned), command.kept()),
+                  wallMillis));
       // Only the conversion needs the earlier lines, to number the tickets.
       if (VersionedFeature.TICKET_HOLDERS.isEnabledAt(state.featureVersion())
           && OrderIssuer.factsToKeep(order, state.featureVersion()) == null) {
@@ -426,6 +417,19 @@ final class CorrectionHandler {
       return follows && order.discount() > 0
           ? correctedOrder.withDiscount(remainingDiscount())
           : correctedOrder;
+    }
+
+    /** Sets earlier goodwill against the dates that are returned, and adds the command's own. */
+    private OrderView withGoodwill(OrderView corrected) {
+      boolean moves = VersionedFeature.MOVED_GOODWILL.isEnabledAt(state.featureVersion());
+      OrderView next = corrected;
+      if (transitions.stamp() != null && taken.isEmpty() && (moves || command.allowance() == 0)) {
+        next =
+            OrderAccounting.offsetGoodwill(
+                next, event -> resale || left.stream().noneMatch(line -> line.event() == event));
+      }
+      next = OrderAccounting.addGoodwill(next, command.event(), command.allowance());
+      return moves ? OrderAccounting.moveGoodwill(next) : next;
     }
 
     /** Lines with what was paid for them: no later refund is attributed to unpaid ones. */

@@ -25,6 +25,11 @@ public final class OrderAccounting {
     return order.withLines(lines, total, order.explicitLedger().with(corrections), wallMillis);
   }
 
+  public static OrderView addGoodwill(OrderView order, int event, long amount) {
+    OrderCorrectionHistory corrections = order.corrections().withCorrection(event, -amount);
+    return applyCorrection(order, order.lines(), corrections, order.changedWallMillis());
+  }
+
   /**
    * Sets earlier goodwill against returned tickets, where it exceeds what the order has left in
    * their event. The buyer has had that part of their refund already.

@@ -38,7 +38,8 @@ public record OrderCorrectionHistory(
   public record Adjustment(int event, long amount) {}
 
   public boolean isNone() {
-    return equals(NONE);
+    // Orders ask this very often, and the numbers nearly always decide it.
+    return this == NONE || (count == 0 && charged == 0 && equals(NONE));
   }
 
   public OrderCorrectionHistory withCharge(long amount) {
@@ -102,17 +103,19 @@ public record OrderCorrectionHistory(
   }
 
   public long adjustmentIn(int event) {
-    return adjustments.stream()
-        .filter(adjustment -> adjustment.event() == event)
-        .mapToLong(Adjustment::amount)
-        .sum();
+    long sum = 0;
+    for (Adjustment adjustment : adjustments) {
+      sum += adjustment.event() == event ? adjustment.amount() : 0;
+    }
+    return sum;
   }
 
   /** The amount retained in an event from returns that left the order other places. */
   public long retainedIn(int event) {
-    return adjustments.stream()
-        .filter(adjustment -> adjustment.event() == event && adjustment.amount() > 0)
-        .mapToLong(Adjustment::amount)
-        .sum();
+    long sum = 0;
+    for (Adjustment adjustment : adjustments) {
+      sum += adjustment.event() == event ? Math.max(0, adjustment.amount()) : 0;
+    }
+    return sum;
   }
 }

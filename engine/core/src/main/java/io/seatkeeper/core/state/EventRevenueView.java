@@ -58,6 +58,9 @@ public record EventRevenueView(
       return new EventRevenueView(
           0, order.isPaid() ? 0 : amount, order.isPaid() ? amount : 0, 0, 0);
     }
+    if (!order.wasCaptured() && order.ledger().isEmpty()) {
+      return NONE;
+    }
     EventRevenueView money = new OrderBalance(order).revenueIn(event);
     if (event == order.event()) {
       for (String payment : order.ledger().duplicatePayments()) {

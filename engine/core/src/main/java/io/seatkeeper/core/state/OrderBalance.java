@@ -9,6 +9,7 @@ import io.seatkeeper.core.order.Statement;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntToLongFunction;
 
 /**
  * An order's balance, derived from three sums: the amount paid, the amount refunded, and the amount
@@ -19,6 +20,7 @@ import java.util.Map;
 final class OrderBalance {
   private final OrderView order;
   private final OrderCorrectionHistory corrections;
+  private final List<Integer> events;
 
   /** By payment, the earliest first. */
   private final Map<String, Long> leftByPayment = new LinkedHashMap<>();
@@ -29,9 +31,14 @@ final class OrderBalance {
   private final long left;
   private final long overdraft;
 
+  /** The amount that the organiser may keep: the order's total, or only the retained amounts. */
+  private final long entitlement;
+
   OrderBalance(OrderView order) {
     this.order = order;
     this.corrections = order.corrections();
+    this.events = order.events();
+    this.entitlement = sumOverEvents(this::entitlementIn) - order.ledger().waivedFees();
     OrderLedger ledger = order.explicitLedger();
     long paid = 0;
     long overdrawn = 0;
@@ -68,7 +75,7 @@ final class OrderBalance {
   }
 
   long refundDue() {
-    return Math.max(0, left - entitlement());
+    return Math.max(0, left - entitlement);
   }
 
   /** The refund due on one payment; earlier payments are refunded first. */
@@ -85,13 +92,13 @@ final class OrderBalance {
   }
 
   long shortfall() {
-    return Math.max(0, entitlement() - left);
+    return Math.max(0, entitlement - left);
   }
 
   /** The amount retained from returned places, which the money covers before any price. */
   long retained() {
-    long fees = order.events().stream().mapToLong(this::retainedIn).sum();
-    return Math.min(fees, Math.min(entitlement(), left));
+    long fees = sumOverEvents(this::retainedIn);
+    return Math.min(fees, Math.min(entitlement, left));
   }
 
   /**
@@ -100,14 +107,12 @@ final class OrderBalance {
    */
   EventRevenueView revenueIn(int event) {
     long feesLeft = retained();
-    long pricesLeft = Math.min(entitlement(), left) - feesLeft;
+    long pricesLeft = Math.min(entitlement, left) - feesLeft;
     // Where goodwill has used up an event's fees, they count in the others instead of a price.
-    long displacedFees =
-        Math.max(0, feesLeft - order.events().stream().mapToLong(this::feeIn).sum());
+    long displacedFees = Math.max(0, feesLeft - sumOverEvents(this::feeIn));
     long out = returned + refundDue();
     long refundLeft = returned;
     EventRevenueView money = EventRevenueView.NONE;
-    List<Integer> events = order.events();
     for (int eventNumber : events) {
       boolean last = eventNumber == events.getLast();
       long room = entitlementIn(eventNumber) - feeIn(eventNumber);
@@ -138,13 +143,12 @@ final class OrderBalance {
     return money;
   }
 
-  /** The amount that the organiser may keep: the order's total, or only the retained amounts. */
-  private long entitlement() {
-    long worth = -order.ledger().waivedFees();
-    for (int event : order.events()) {
-      worth += entitlementIn(event);
+  private long sumOverEvents(IntToLongFunction amount) {
+    long sum = 0;
+    for (int event : events) {
+      sum += amount.applyAsLong(event);
     }
-    return worth;
+    return sum;
   }
 
   private long entitlementIn(int event) {

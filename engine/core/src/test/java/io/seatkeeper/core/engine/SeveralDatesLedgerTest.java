@@ -105,6 +105,16 @@ final class SeveralDatesLedgerTest {
   }
 
   @Test
+  void shouldSetEarlierGoodwillAgainstAReturnedDateEvenIfMoreIsGiven() {
+    shard.done(new SwitchFeatureVersion(VersionedFeature.MOVED_GOODWILL.sinceVersion()));
+    giveGoodwill(2000);
+
+    shard.done(correction(first, List.of(0, 1), List.of(), 0, 100));
+
+    assertThat(order().refundDue()).isEqualTo(10_500 - 2000 + 100);
+  }
+
+  @Test
   void shouldRejectAnExchangeForLessThanTheGoodwill() {
     shard.done(new SwitchFeatureVersion(VersionedFeature.MOVED_GOODWILL.sinceVersion()));
     giveGoodwill(10_000);

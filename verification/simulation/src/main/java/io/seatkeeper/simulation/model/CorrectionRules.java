@@ -312,10 +312,7 @@ final class CorrectionRules {
       }
       keptAmount -= share;
     }
-    if (command.allowance() > 0) {
-      adjustments.add(new Adjustment(command.event(), -command.allowance()));
-    }
-    if (shard.featureVersion >= 34 && takenLines.isEmpty() && command.allowance() == 0) {
+    if (takenLines.isEmpty() && shard.featureVersion >= (command.allowance() == 0 ? 34 : 35)) {
       for (int event : order.events()) {
         List<OrderLine> there = lines.stream().filter(line -> line.event() == event).toList();
         long fee = event == before.firstEvent() ? order.orderFee() : 0;
@@ -324,6 +321,9 @@ final class CorrectionRules {
           CorrectedCopies.offsetGoodwill(adjustments, event, fee + OrderLine.sum(there));
         }
       }
+    }
+    if (command.allowance() > 0) {
+      adjustments.add(new Adjustment(command.event(), -command.allowance()));
     }
     if (shard.featureVersion >= 35) {
       CorrectedCopies.moveGoodwill(adjustments, order, lines, allReturned);
