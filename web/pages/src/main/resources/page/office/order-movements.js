@@ -16,7 +16,7 @@ const OWN_REFERENCE = /^(transfer|counter|cash|terminal)\//;
 
 /**
  * @typedef {{
- *   kind: string, amount: number, net: number, reference: string, way?: string, paymentMethod?: {name: string}, at?: string, by?: string,
+ *   kind: string, amount: number, net: number, reference: string, payment: string, way?: string, paymentMethod?: {name: string}, at?: string, by?: string,
  *   lines: import('./seat-words.js').Line[],
  * }} Movement
  * @typedef {{movements: Movement[], staff: Map<string, string>}} Ledger the earliest movement first
@@ -53,7 +53,8 @@ export function renderLedger(order, ledger, zone) {
     return nothing;
   }
   const price = pricesOf(order);
-  const left = ledger.movements.reduce((sum, { net }) => sum + net, 0);
+  const duplicates = ledger.movements.filter(({ kind }) => kind === 'duplicate-payment').map(({ payment }) => payment);
+  const left = ledger.movements.reduce((sum, { net, payment }) => sum + (duplicates.includes(payment) ? 0 : net), 0);
   return html`<section class="card stack tight"><h3>${text('movements')}</h3><ol id="movements">${ledger.movements.map((movement) => {
     const { kind, amount, net, reference, at, by, lines } = movement;
     const name = hasText('orders', `movement.${kind}`) ? text(`movement.${kind}`) : kind;

@@ -64,6 +64,7 @@ function auditEntries(order, records, tickets, movements) {
     }
   }
   nameSettlements(order, entries.filter(({ settles }) => settles));
+  nameBankDecisions(order, entries, movements);
   // An attempt and the extra time that it gets leave the same record.
   return entries.filter(({ attempt }, at) => !attempt || !entries[at - 1]?.attempt);
 }
@@ -127,7 +128,23 @@ function nameSettlements(order, settlements) {
   const { refunds, failedRefunds } = order;
   if (!failedRefunds && [0, settlements.length].includes(refunds.length)) {
     settlements.forEach((entry, at) => Object.assign(entry, refunds[at]
-      ? { title: refunds[at].refund.startsWith('dispute/') ? text('movement.chargeback') : text('state.refunded'), note: pricesOf(order)(refunds[at].amount) } : { title: text('timeline.paid'), tone: 'good' }));
+      ? { title: text('state.refunded'), note: pricesOf(order)(refunds[at].amount) } : { title: text('timeline.paid'), tone: 'good' }));
+  }
+}
+
+/**
+ * A chargeback or a reversal names its entry, or explains the change that it caused.
+ * @param {Order} order
+ * @param {Entry[]} entries
+ * @param {Movement[]} movements
+ */
+function nameBankDecisions(order, entries, movements) {
+  for (const { kind, amount, at = '' } of movements.filter((each) => each.kind === 'chargeback' || each.kind === 'reversal')) {
+    const entry = entries.find((each) => Date.parse(each.at) === Date.parse(at));
+    const [title, note] = [text(`movement.${kind}`), pricesOf(order)(amount)];
+    if (entry) {
+      Object.assign(entry, entry.settles ? { title, note, tone: '' } : { note: [`${title} ${note}`, entry.note].filter(Boolean).join(' · ') });
+    }
   }
 }
 

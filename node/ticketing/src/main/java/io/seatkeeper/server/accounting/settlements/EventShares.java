@@ -1,7 +1,7 @@
 package io.seatkeeper.server.accounting.settlements;
 
-import io.seatkeeper.core.order.OrderCorrectionHistory.Adjustment;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.state.EventRevenueView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.accounting.receipts.ReceiptAmounts;
 import io.seatkeeper.server.accounting.taxes.TaxedPriceComponent;
@@ -12,8 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Divides an order's charges among its events. Receipts name no event for retained fees and
- * goodwill, so those go where the order has them now, as in the events' revenue.
+ * Divides an order's charges among its events. Receipts name none for retained fees and goodwill.
  */
 final class EventShares {
   private final int firstEvent;
@@ -26,15 +25,28 @@ final class EventShares {
   /** The part of a charge that belongs to one event. */
   record EventShare(TaxedPriceComponent charge, int event, long amount, long tax) {}
 
-  EventShares(OrderView order) {
-    this.firstEvent = order.event();
-    for (Adjustment adjustment : order.corrections().adjustments()) {
-      if (adjustment.amount() > 0) {
-        fees.merge(adjustment.event(), adjustment.amount(), Long::sum);
-      } else if (order.state().isBooked()) {
-        goodwill.merge(adjustment.event(), -adjustment.amount(), Long::sum);
-      }
+  private EventShares(int firstEvent) {
+    this.firstEvent = firstEvent;
+  }
+
+  /** Puts them in the first event, so that no later change of the order alters a past day. */
+  static EventShares asIssued(OrderView order) {
+    return new EventShares(order.event());
+  }
+
+  /** Puts them where the order has them now, as in its events' revenue. */
+  static EventShares current(OrderView order) {
+    EventShares shares = new EventShares(order.event());
+    for (int event : order.events().stream().skip(1).toList()) {
+      long fees = order.corrections().retainedIn(event);
+      long left =
+          order.state().isBooked()
+              ? order.corrections().adjustmentIn(event)
+              : EventRevenueView.NONE.plus(order, event).retained();
+      shares.fees.put(event, fees);
+      shares.goodwill.put(event, fees - left);
     }
+    return shares;
   }
 
   /** Must be called once for each of the order's changes, the earliest first. */

@@ -41,7 +41,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
-import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
 
 /** Endpoints for the settlement of an event or a date range, as JSON or as a workbook. */
@@ -145,7 +144,14 @@ final class SettlementEndpoints {
         paidOrders.forEachInEvent(
             exchange.param("event"),
             exchange.credential(),
-            number -> account -> addOrder(counts, account, _ -> true, event -> event == number)));
+            number ->
+                account ->
+                    totalsFor(counts, account)
+                        .add(
+                            account,
+                            EventShares.current(account.order()),
+                            _ -> true,
+                            event -> event == number)));
     // A deleted event has a settlement too, but no places to count.
     EventMetadata metadata =
         directory.findOrNull(WorkspaceScope.of(exchange), exchange.param("event"));
@@ -174,7 +180,8 @@ final class SettlementEndpoints {
                         .orElseGet(() -> account.receiptDates().apply(wallMillis));
                 return !day.isBefore(from) && !day.isAfter(until);
               };
-          addOrder(counts, account, days, _ -> true);
+          totalsFor(counts, account)
+              .add(account, EventShares.asIssued(account.order()), days, _ -> true);
         };
     runWithPermit(() -> paidOrders.forEachInDateRange(workspace, from, until, count));
     List<BooksSheet> sheets = toSheets(counts);
@@ -215,15 +222,9 @@ final class SettlementEndpoints {
     }
   }
 
-  private void addOrder(
-      Map<String, SettlementTotals> counts,
-      Account account,
-      LongPredicate days,
-      IntPredicate events) {
-    counts
-        .computeIfAbsent(
-            account.order().currency(), currency -> new SettlementTotals(currency, tills))
-        .add(account, days, events);
+  private SettlementTotals totalsFor(Map<String, SettlementTotals> counts, Account account) {
+    return counts.computeIfAbsent(
+        account.order().currency(), currency -> new SettlementTotals(currency, tills));
   }
 
   private static List<BooksSheet> toSheets(Map<String, SettlementTotals> counts) {

@@ -99,7 +99,7 @@ final class SettlementTotals {
    * @param times selects changes and movements by wall time
    * @param events selects tickets by event
    */
-  void add(Account account, LongPredicate times, IntPredicate events) {
+  void add(Account account, EventShares eventShares, LongPredicate times, IntPredicate events) {
     OrderView order = account.order();
     if (events.test(order.event())) {
       addUndoneRefunds(order, times);
@@ -111,7 +111,6 @@ final class SettlementTotals {
     }
     String paidBy = order.isFree() ? "" : tills.paymentMethodOf(order);
     List<List<Share>> shares = OrderCashFlow.sharesByChange(order, account.changes());
-    EventShares eventShares = new EventShares(order);
     long openAmount = 0;
     for (int i = 0; i < shares.size(); i++) {
       ReceiptAmounts change = account.changes().get(i);

@@ -198,9 +198,9 @@ final class OrderNotificationRule {
     return order.refundDue() + refundedAmount(order);
   }
 
-  /** Excludes chargebacks, and money that was refunded twice. */
+  /** Excludes chargebacks, and money that went back twice. */
   private static long refundedAmount(OrderView order) {
-    return Math.min(order.refunded() - Chargebacks.amountOf(order), order.totalPaid());
+    return Math.max(0, Math.min(order.refunded(), order.totalPaid()) - Chargebacks.amountOf(order));
   }
 
   /** The notified state to store once a mail about the order is sent. */

@@ -4,6 +4,7 @@ import io.seatkeeper.core.order.IssuedFacts;
 import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.state.OrderView;
 import java.util.List;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /** Tells an order's chargebacks from its refunds. */
@@ -15,12 +16,12 @@ public final class Chargebacks {
     return of(order).mapToLong(Movement::amount).sum();
   }
 
-  /** The same for one of its payments, as far as it was recorded before a time. */
-  public static long amountBefore(OrderView order, String payment, long wallMillis) {
+  /** The same for one of its payments, as far as it was recorded at the selected times. */
+  public static long amountOf(OrderView order, String payment, LongPredicate times) {
     return of(order)
         .filter(chargeback -> chargeback.payment().equals(payment))
-        .filter(chargeback ->
-            chargeback.stamp() == null || chargeback.stamp().wallMillis() < wallMillis)
+        .filter(
+            chargeback -> chargeback.stamp() == null || times.test(chargeback.stamp().wallMillis()))
         .mapToLong(Movement::amount)
         .sum();
   }

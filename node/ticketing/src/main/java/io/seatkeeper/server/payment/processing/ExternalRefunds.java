@@ -37,9 +37,10 @@ record ExternalRefunds(PaymentOrderAccess orders) {
     if (order != null) {
       // No provider refunds what a bank has taken already, so that is how a prevented dispute
       // ended.
-      long refundable =
-          order.amountOf(payment)
-              - Chargebacks.amountBefore(order, payment, refund.createdMillis());
+      long taken =
+          Chargebacks.amountOf(
+              order, payment, at -> at - RefundCheck.CLOCK_SLACK_MILLIS < refund.createdMillis());
+      long refundable = order.amountOf(payment) - taken;
       record(name, order, refund.refund(), payment, Math.min(amount, refundable), false);
     }
   }

@@ -258,13 +258,19 @@ public final class PaymentProcessor implements AutoCloseable {
     if ((payments.find(name) != null && !scheduler.isQueued(name)) || orders.isOnHold(name)) {
       return ReconcileResult.UNKNOWN;
     }
+    Mode awaited = modeIfAwaited(name);
     try {
-      return advancePayment(name, null) == null
-          ? ReconcileResult.NO_PAYMENT
-          : ReconcileResult.RECONCILED;
+      Standing standing = advancePayment(name, null);
+      // An undecided status may come from the client's cache, and proves nothing.
+      if (awaited != null && modeIfAwaited(name) == null) {
+        outages.onAnswer(awaited);
+      }
+      return standing == null ? ReconcileResult.NO_PAYMENT : ReconcileResult.RECONCILED;
     } catch (UnansweredException e) {
       recordUnanswered(name, e);
-      countAsOutageIfAwaited(name);
+      if (awaited != null) {
+        outages.onNoAnswer(awaited);
+      }
       return ReconcileResult.UNKNOWN;
     } catch (NotDoneException e) {
       LOG.info("The payment of {} has stalled: {}", name, e.getMessage());
@@ -272,19 +278,19 @@ public final class PaymentProcessor implements AutoCloseable {
     }
   }
 
-  /** A buyer who is back from the bank waits for this lookup as others do for their payment. */
-  private void countAsOutageIfAwaited(OrderName name) {
+  /**
+   * A buyer who is back from the bank waits for a lookup as others do for their payment.
+   *
+   * @return null unless the order is open, and somebody has just read it
+   */
+  private @Nullable Mode modeIfAwaited(OrderName name) {
     Long lastRead;
     synchronized (refreshedNanos) {
       lastRead = refreshedNanos.get(name);
     }
-    OrderContext context = lastRead == null ? null : orders.find(name);
-    if (lastRead != null
-        && time.nanos() - lastRead < AWAITED_NANOS
-        && context != null
-        && context.order().state() == OrderState.OPEN) {
-      outages.onNoAnswer(context.mode());
-    }
+    boolean recent = lastRead != null && time.nanos() - lastRead < AWAITED_NANOS;
+    OrderContext context = recent ? orders.find(name) : null;
+    return context != null && context.order().state() == OrderState.OPEN ? context.mode() : null;
   }
 
   /**

@@ -34,7 +34,7 @@ final class RefundCheck {
   private static final Logger LOG = LoggerFactory.getLogger(RefundCheck.class);
 
   /** How far the provider's clock may lag behind the log's. */
-  private static final long CLOCK_SLACK_MILLIS = 10_000;
+  static final long CLOCK_SLACK_MILLIS = 10_000;
 
   private final PaymentOrderAccess orders;
   private final Providers providers;

@@ -215,6 +215,24 @@ class ProviderOutageTest {
   }
 
   @Test
+  void shouldEndTheOutageWhenALookupCompletesTheAwaitedPayment() {
+    OrderName name = new OrderName(shop.event(), order.order());
+    pay(order, ScriptedBank.SLOW);
+    BANK.stopAnswering(name);
+    server.advanceUntil(
+        "it is down",
+        Duration.ofMillis(200),
+        () -> minutesLeft() > 0 && isProviderDown().equals(true));
+
+    BANK.arriveSilently(name);
+    BANK.answerAgain(name);
+
+    server.advanceUntil(
+        "it is paid", Duration.ofMillis(200), () -> shop.state(order).equals("captured"));
+    Until.holds("the outage is over", () -> isProviderDown().equals(false));
+  }
+
+  @Test
   void shouldLetTheOrderExpireIfTheProviderIsBackInTime() {
     payInVain(1);
     pay(shop.order("Stalls-A-2"), ScriptedBank.QUICK);

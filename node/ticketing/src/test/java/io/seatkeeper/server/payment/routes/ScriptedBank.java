@@ -76,6 +76,10 @@ public final class ScriptedBank implements PaymentProvider {
     unreachable.add(order);
   }
 
+  synchronized void answerAgain(OrderName order) {
+    unreachable.remove(order);
+  }
+
   /** Has every attempt to refund the order fail so; null lets them through again. */
   synchronized void failRefunds(OrderName order, @Nullable RuntimeException failure) {
     refundFailures.compute(paymentOf(order), (_, _) -> failure);
