@@ -63,8 +63,11 @@ function auditEntries(order, records, tickets, movements) {
       previous = record;
     }
   }
-  nameSettlements(order, entries.filter(({ settles }) => settles));
-  nameBankDecisions(order, entries, movements);
+  if (movements.every(({ at }) => at)) {
+    nameMovements(order, entries, movements);
+  } else {
+    nameSettlements(order, entries.filter(({ settles }) => settles));
+  }
   // An attempt and the extra time that it gets leave the same record.
   return entries.filter(({ attempt }, at) => !attempt || !entries[at - 1]?.attempt);
 }
@@ -120,7 +123,7 @@ function orderChange(order, { what, total }, previous, moved, payment) {
 }
 
 /**
- * Refunds and further payments leave the same record. They can be told apart unless an order has both.
+ * Refunds and further payments leave the same record. Without their times, they can be told apart unless an order has both.
  * @param {Order} order
  * @param {Entry[]} settlements oldest first
  */
@@ -133,17 +136,20 @@ function nameSettlements(order, settlements) {
 }
 
 /**
- * A chargeback or a reversal names its entry, or explains the change that it caused.
+ * A movement names the entry of its time. A chargeback or a reversal also explains any other change that it caused.
  * @param {Order} order
  * @param {Entry[]} entries
  * @param {Movement[]} movements
  */
-function nameBankDecisions(order, entries, movements) {
-  for (const { kind, amount, at = '' } of movements.filter((each) => each.kind === 'chargeback' || each.kind === 'reversal')) {
-    const entry = entries.find((each) => Date.parse(each.at) === Date.parse(at));
-    const [title, note] = [text(`movement.${kind}`), pricesOf(order)(amount)];
-    if (entry) {
-      Object.assign(entry, entry.settles ? { title, note, tone: '' } : { note: [`${title} ${note}`, entry.note].filter(Boolean).join(' · ') });
+function nameMovements(order, entries, movements) {
+  for (const { kind, amount, net, at = '' } of movements) {
+    const entry = entries.find((each) => each.settles && Date.parse(each.at) === Date.parse(at)) ?? entries.find((each) => Date.parse(each.at) === Date.parse(at));
+    const title = kind === 'refund' ? text('state.refunded') : text(`movement.${kind}`);
+    const note = pricesOf(order)(amount);
+    if (entry?.settles && net !== 0) {
+      Object.assign(entry, PAYMENTS.includes(kind) ? { title: text('timeline.paid'), note, tone: 'good' } : { title, note });
+    } else if (entry && (kind === 'chargeback' || kind === 'reversal')) {
+      entry.note = [`${title} ${note}`, entry.note].filter(Boolean).join(' · ');
     }
   }
 }

@@ -131,7 +131,7 @@ final class Disturbances {
     // A jump in time fails what waits for the log, so a mail under way would be sent again.
     run.eventually(() -> MailChecks.all(run));
     // An added shard's backup must begin before its first snapshot, or earlier points are lost.
-    run.node.advance(ModelNode.BACKUP_INTERVAL);
+    run.node.advanceUntilEveryShardIsBackedUp();
     run.node.advance(time.minus(ModelNode.BACKUP_INTERVAL));
     run.ledger.carts.clear();
     run.ledger.orders.stream().filter(order -> order.is(ending)).forEach(Order::end);

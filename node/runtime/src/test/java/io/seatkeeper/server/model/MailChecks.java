@@ -67,9 +67,7 @@ final class MailChecks {
   }
 
   private static void check(Order order, List<Mail> mails) {
-    long refunded =
-        Math.max(
-            0, Math.min(order.books.refunded(), order.books.taken()) - order.books.chargedBack());
+    long refunded = order.books.refunded() - order.books.chargedBack();
     long back = refunded + order.due();
     // What a bank takes or sends back can overtake a promise, which the mails then still contain.
     boolean overtaken = order.books.has(each -> each.is(Kind.CHARGEBACK, Kind.REVERSAL));
@@ -99,17 +97,15 @@ final class MailChecks {
       case ENDED -> {
         List<Mail> cancellations = mails.stream().filter(Mail::isCancellation).toList();
         boolean affected = back > 0 || !order.way.isEmpty() || !mails.isEmpty();
-        long returnedTwice = order.books.refunded() - order.books.chargedBack() - refunded;
         Fault.require(
             "a buyer is told that the order ended", affected != cancellations.isEmpty(), detail);
         Fault.require(
             "a cancellation promises no money that was refunded before",
-            overtaken
-                || sum(cancellations, COMES_BACK) <= back - order.refundedBeforeEnd + returnedTwice,
+            overtaken || sum(cancellations, COMES_BACK) <= back - order.refundedBeforeEnd,
             detail);
         Fault.require(
             "the mails name all money that goes back, once",
-            overtaken ? named >= back : named == back,
+            (overtaken || named <= back) && (named >= back || order.books.overdraft() > 0),
             detail);
       }
     }

@@ -46,6 +46,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -60,6 +61,7 @@ final class ModelNode implements AutoCloseable {
   static final Duration BACKUP_INTERVAL = Duration.ofMinutes(2);
 
   private static final int MAX_RUNS = 40;
+  private static final int POLLS_PER_BACKUP_ROUND = 1_000;
 
   final List<Workspace> workspaces = new ArrayList<>();
   final TestMailServer post = TestMailServer.open();
@@ -348,6 +350,28 @@ final class ModelNode implements AutoCloseable {
               node.equals(server) ? "n1" : "n2");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Advances by one backup interval, and by more only if a round was under way and missed it. */
+  void advanceUntilEveryShardIsBackedUp() {
+    AtomicInteger polls = new AtomicInteger();
+    Until.holds(
+        "every shard has a backup",
+        () -> {
+          if (polls.getAndIncrement() % POLLS_PER_BACKUP_ROUND == 0) {
+            advance(BACKUP_INTERVAL);
+          }
+          return server.router().eventShards().stream().allMatch(shard -> isBackedUp(shard.name()));
+        });
+  }
+
+  private boolean isBackedUp(String shard) {
+    try (Stream<Path> files = Files.walk(backupOf(server), 4)) {
+      return files.anyMatch(file -> file.resolve("..").normalize().endsWith(shard));
+    } catch (IOException | UncheckedIOException _) {
+      // The backup has just renamed a file.
+      return false;
     }
   }
 

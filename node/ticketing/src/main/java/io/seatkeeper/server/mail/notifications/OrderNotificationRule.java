@@ -54,8 +54,10 @@ final class OrderNotificationRule {
         moreMoney
             || buyer.latestMail(MailKinds.TICKETS) != null
             || OfflinePayment.deferredOf(order) != null;
+    // A buyer who has had the money twice needs no further promise of it.
+    boolean news = moreMoney && (order.overdraft() == 0 || order.refundDue() > 0);
     return affected
-        ? nextMailOfKind(buyer, MailKinds.CANCELLED, moreMoney && notifiedState != null)
+        ? nextMailOfKind(buyer, MailKinds.CANCELLED, news && notifiedState != null)
         : null;
   }
 
@@ -198,9 +200,9 @@ final class OrderNotificationRule {
     return order.refundDue() + refundedAmount(order);
   }
 
-  /** Excludes chargebacks, and money that went back twice. */
+  /** Excludes chargebacks. */
   private static long refundedAmount(OrderView order) {
-    return Math.max(0, Math.min(order.refunded(), order.totalPaid()) - Chargebacks.amountOf(order));
+    return order.refunded() - Chargebacks.amountOf(order);
   }
 
   /** The notified state to store once a mail about the order is sent. */

@@ -267,8 +267,11 @@ record UnticketedEmails(
     long untold = OrderNotificationRule.totalRefund(order) - buyer.notifiedRefund();
     // The provider may have been quicker than this mail: the last refund is still on its way.
     long last =
-        order.refunds().stream()
-            .filter(refund -> refund.reference().equals(order.refund()))
+        order.movements().reversed().stream()
+            .takeWhile(
+                movement -> movement.stamp() == null || movement.kind() != Movement.Kind.REVERSAL)
+            .filter(
+                movement -> movement.returnsMoney() && movement.reference().equals(order.refund()))
             .mapToLong(Movement::amount)
             .sum();
     long coming = Math.min(untold, order.refundDue() > 0 ? order.refundDue() : last);

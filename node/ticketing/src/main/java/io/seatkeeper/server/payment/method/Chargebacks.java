@@ -4,7 +4,6 @@ import io.seatkeeper.core.order.IssuedFacts;
 import io.seatkeeper.core.order.Movement;
 import io.seatkeeper.core.state.OrderView;
 import java.util.List;
-import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /** Tells an order's chargebacks from its refunds. */
@@ -14,16 +13,6 @@ public final class Chargebacks {
   /** The amount of an order that banks have charged back, in minor units. */
   public static long amountOf(OrderView order) {
     return of(order).mapToLong(Movement::amount).sum();
-  }
-
-  /** The same for one of its payments, as far as it was recorded at the selected times. */
-  public static long amountOf(OrderView order, String payment, LongPredicate times) {
-    return of(order)
-        .filter(chargeback -> chargeback.payment().equals(payment))
-        .filter(
-            chargeback -> chargeback.stamp() == null || times.test(chargeback.stamp().wallMillis()))
-        .mapToLong(Movement::amount)
-        .sum();
   }
 
   private static Stream<Movement> of(OrderView order) {

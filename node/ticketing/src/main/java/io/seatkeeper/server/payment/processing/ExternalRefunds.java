@@ -8,9 +8,7 @@ import io.seatkeeper.core.outcome.Outcome.Rejected;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.payment.Dispute;
-import io.seatkeeper.server.payment.MadeRefund;
 import io.seatkeeper.server.payment.OrderName;
-import io.seatkeeper.server.payment.method.Chargebacks;
 import io.seatkeeper.server.payment.processing.PaymentOrderAccess.OrderContext;
 import io.seatkeeper.server.payment.processing.PaymentOrderAccess.Step;
 import io.seatkeeper.server.problem.Problem;
@@ -26,23 +24,10 @@ import org.slf4j.LoggerFactory;
 record ExternalRefunds(PaymentOrderAccess orders) {
   private static final Logger LOG = LoggerFactory.getLogger(ExternalRefunds.class);
 
-  /**
-   * Records a completed refund.
-   *
-   * @param amount the part of it that staff have not recorded by hand
-   */
-  void recordRefund(OrderName name, MadeRefund refund, String payment, long amount)
+  /** Records a completed refund. */
+  void recordRefund(OrderName name, String refund, String payment, long amount)
       throws InterruptedException {
-    OrderView order = findUnlessPending(name);
-    if (order != null) {
-      // No provider refunds what a bank has taken already, so that is how a prevented dispute
-      // ended.
-      long taken =
-          Chargebacks.amountOf(
-              order, payment, at -> at - RefundCheck.CLOCK_SLACK_MILLIS < refund.createdMillis());
-      long refundable = order.amountOf(payment) - taken;
-      record(name, order, refund.refund(), payment, Math.min(amount, refundable), false);
-    }
+    record(name, refund, payment, amount, false);
   }
 
   /**
@@ -52,10 +37,7 @@ record ExternalRefunds(PaymentOrderAccess orders) {
    */
   void recordLoss(OrderName name, Dispute dispute, boolean legacy) throws InterruptedException {
     String reference = Movement.chargebackReference(dispute.id());
-    OrderView order = findUnlessPending(name);
-    if (order != null) {
-      record(name, order, reference, dispute.payment(), dispute.amount(), legacy);
-    }
+    record(name, reference, dispute.payment(), dispute.amount(), legacy);
   }
 
   /** Reverses the chargeback of a dispute that was lost at first. */
@@ -73,15 +55,12 @@ record ExternalRefunds(PaymentOrderAccess orders) {
   }
 
   private void record(
-      OrderName name,
-      OrderView order,
-      String reference,
-      String payment,
-      long amount,
-      boolean keepsTickets)
+      OrderName name, String reference, String payment, long amount, boolean keepsTickets)
       throws InterruptedException {
+    OrderView order = findUnlessPending(name);
     // A duplicate payment that was refunded at once is unknown to its order.
-    if (amount <= 0
+    if (order == null
+        || amount <= 0
         || order.amountOf(payment) == 0
         || RefundCheck.isRecorded(order, reference)
         || order.ledger().reversals().contains(reference)) {

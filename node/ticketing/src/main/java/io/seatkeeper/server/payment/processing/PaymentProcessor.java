@@ -262,7 +262,7 @@ public final class PaymentProcessor implements AutoCloseable {
     try {
       Standing standing = advancePayment(name, null);
       // An undecided status may come from the client's cache, and proves nothing.
-      if (awaited != null && modeIfAwaited(name) == null) {
+      if (awaited != null && isDecided(standing)) {
         outages.onAnswer(awaited);
       }
       return standing == null ? ReconcileResult.NO_PAYMENT : ReconcileResult.RECONCILED;
@@ -276,6 +276,14 @@ public final class PaymentProcessor implements AutoCloseable {
       LOG.info("The payment of {} has stalled: {}", name, e.getMessage());
       return ReconcileResult.UNKNOWN;
     }
+  }
+
+  private static boolean isDecided(@Nullable Standing standing) {
+    return switch (standing) {
+      case null -> false;
+      case Standing.Unknown _, Standing.Pending _, Standing.AwaitsBuyer _ -> false;
+      default -> true;
+    };
   }
 
   /**

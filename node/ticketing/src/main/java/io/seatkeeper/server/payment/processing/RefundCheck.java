@@ -34,7 +34,7 @@ final class RefundCheck {
   private static final Logger LOG = LoggerFactory.getLogger(RefundCheck.class);
 
   /** How far the provider's clock may lag behind the log's. */
-  static final long CLOCK_SLACK_MILLIS = 10_000;
+  private static final long CLOCK_SLACK_MILLIS = 10_000;
 
   private final PaymentOrderAccess orders;
   private final Providers providers;
@@ -84,7 +84,8 @@ final class RefundCheck {
         case UNDER_WAY -> {}
         case FAILED -> recordFailure(name, now.order(), payment, refund);
         case RETURNED ->
-            external.recordRefund(name, refund, payment, newAmount(name, now, payment, refund));
+            external.recordRefund(
+                name, refund.refund(), payment, newAmount(name, now, payment, refund));
       }
     }
   }

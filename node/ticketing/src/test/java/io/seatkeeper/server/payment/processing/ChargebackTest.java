@@ -47,16 +47,6 @@ class ChargebackTest extends ProviderNewsFixture {
   }
 
   @Test
-  void shouldNotCountTheRefundWithWhichAPreventedDisputeEnded() throws InterruptedException {
-    OrderName order = paid();
-    report(order, lost("paid", 5000));
-
-    report(order, returned("re_1", 5000));
-
-    assertOrder(order, OrderState.REFUNDED, 5000, 0);
-  }
-
-  @Test
   void shouldKeepTheTicketsWhenGoodwillFollowsAChargeback() throws InterruptedException {
     OrderName order = paid();
     report(order, lost("paid", 2000));
