@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Random audiences, exported in ten styles with misleading extra columns or in invented words, are
  * imported exactly or raise a question.
  */
+@Tag("integration")
 class ExportStylesTest {
   private static final int AUDIENCES = Integer.getInteger("seatkeeper.audiences", 6);
   private static final AtomicInteger EVENTS = new AtomicInteger();

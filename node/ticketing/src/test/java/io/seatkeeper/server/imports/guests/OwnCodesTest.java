@@ -20,12 +20,14 @@ import java.util.stream.Stream;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The codes that members have already, brought in a spreadsheet. */
+@Tag("integration")
 class OwnCodesTest {
   private static final String LIST = "/code-lists/members";
   private static final AtomicInteger EVENTS = new AtomicInteger();

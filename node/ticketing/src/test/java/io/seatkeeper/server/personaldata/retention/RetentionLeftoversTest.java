@@ -19,9 +19,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The records beside a buyer's, and the buyers of events that are gone, follow the same rules. */
+@Tag("integration")
 class RetentionLeftoversTest {
   private static final Duration ROUND = Duration.ofSeconds(61);
   private static final String ADA = "{'mail':'ada@example.org'}";

@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An order's personal data stays for as long as it has a purpose, and no longer. */
+@Tag("integration")
 class RetentionPurposeTest {
   private static final Duration ROUND = Duration.ofSeconds(61);
   private static final String ADA = "{\"mail\":\"ada@example.org\"}";

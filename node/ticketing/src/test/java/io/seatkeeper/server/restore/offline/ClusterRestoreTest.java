@@ -11,9 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The quarantine, and what a restore never takes back. */
+@Tag("integration")
 class ClusterRestoreTest {
   private static final String A1 = "Stalls-A-1";
   private static final String A2 = "Stalls-A-2";
