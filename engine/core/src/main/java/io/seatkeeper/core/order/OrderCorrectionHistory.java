@@ -39,7 +39,7 @@ public record OrderCorrectionHistory(
 
   public boolean isNone() {
     // Orders ask this very often, and the numbers nearly always decide it.
-    return this == NONE || (count == 0 && charged == 0 && equals(NONE));
+    return count == 0 && charged == 0 && equals(NONE);
   }
 
   public OrderCorrectionHistory withCharge(long amount) {
