@@ -180,7 +180,7 @@ class BoxOfficeCorrectionTest {
       buyer.awaitText("You still have €10.00 to pay. Your seats are reserved.");
       buyer.find("#card").fill("4000 0000 0000 0002");
       buyer.click("#difference button");
-      buyer.awaitText("The card was declined, and no money was taken. Try another card.");
+      buyer.awaitText("Your card was declined, and no money was taken. Try another card.");
       Accessibility.assertAccessible(buyer.page(), "a difference to pay");
       buyer.find("#card").fill("4242 4242 4242 4242");
       buyer.click("#difference button");

@@ -69,7 +69,7 @@ class ReservationPageTest {
 
     buyer.click("#difference button");
 
-    buyer.awaitText("The card was declined, and no money was taken. Try another card.");
+    buyer.awaitText("Your card was declined, and no money was taken. Try another card.");
     assertThat(server.get(path)).contains("\"awaited\"");
   }
 
