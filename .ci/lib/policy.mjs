@@ -12,7 +12,7 @@ export const ROTATION_SECONDS = 25 * 60;
 /** A daily rotation runs at least this much of the stalest rows. A machine half as fast as recorded manages it in time. */
 export const ROTATION_MIN_PROGRESS_SECONDS = 9 * 60;
 
-/** The rows that guard the main promises. The gate always runs them. */
+/** The rows that guard the main promises. The gate always runs them. The models have a few seeds each in `mvn test` instead. */
 export const FIXED_SET = [
   // Kill and restart, partition, upgrade
   'system-tests/KillRestartTest',
@@ -25,9 +25,6 @@ export const FIXED_SET = [
   'replication/LogDamageTest',
   'replication/SnapshotDamageTest',
   'replication/FollowingBackupTest',
-  // Models
-  'simulation/EngineModelTest',
-  'runtime/ApiModelTest',
   // Access
   'runtime/AccessTest',
   'runtime/HostileRequestsTest',
