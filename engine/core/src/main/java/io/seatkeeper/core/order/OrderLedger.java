@@ -34,6 +34,18 @@ public record OrderLedger(List<Movement> movements, OrderCorrectionHistory corre
     return select(movement -> movement.kind() == Kind.DEPOSIT);
   }
 
+  public long depositTotal() {
+    return deposits().stream().mapToLong(Movement::amount).sum();
+  }
+
+  /** The movements with the order's own payment, which follows its deposits. */
+  public List<Movement> around(Movement ownPayment) {
+    List<Movement> deposits = deposits();
+    List<Movement> all = new ArrayList<>(movements);
+    all.add(deposits.isEmpty() ? 0 : movements.indexOf(deposits.getLast()) + 1, ownPayment);
+    return all;
+  }
+
   /** The references of the duplicate payments. */
   public List<String> duplicatePayments() {
     return referencesOf(Kind.DUPLICATE_PAYMENT);

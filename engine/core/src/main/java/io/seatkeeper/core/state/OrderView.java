@@ -8,7 +8,6 @@ import io.seatkeeper.core.order.OrderCorrectionHistory;
 import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.OrderState;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -200,22 +199,14 @@ public record OrderView(
 
   /** Its whole ledger, in the order in which the money moved. */
   public List<Movement> movements() {
-    List<Movement> stored = explicitLedger().movements();
     if (!wasCaptured()) {
-      return stored;
+      return ledger.movements();
     }
-    List<Movement> deposits = ledger.deposits();
-    List<Movement> all = new ArrayList<>(stored);
-    boolean endedUnpaid =
-        !isPaid()
-            && annotations.paid() != null
-            && receipt() == 0
-            && deposits.stream().mapToLong(Movement::amount).sum() + charged() < total;
-    Movement.Kind kind = endedUnpaid ? Movement.Kind.DEPOSIT : Movement.Kind.PAYMENT;
-    all.add(
-        deposits.isEmpty() ? 0 : stored.indexOf(deposits.getLast()) + 1,
-        Movement.payment(kind, payment, charged(), annotations.paid()));
-    return all;
+    // The last deposit of a reservation that has ended is stored as its own payment.
+    boolean unissued = !isPaid() && annotations.paid() != null && receipt() == 0;
+    boolean partial = unissued && ledger.depositTotal() + charged() < total;
+    Movement.Kind kind = partial ? Movement.Kind.DEPOSIT : Movement.Kind.PAYMENT;
+    return explicitLedger().around(Movement.payment(kind, payment, charged(), annotations.paid()));
   }
 
   /** Whether it has a movement with a stamp, which feature versions before 34 cannot store. */

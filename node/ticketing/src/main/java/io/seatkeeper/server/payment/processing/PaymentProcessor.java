@@ -8,7 +8,6 @@ import io.seatkeeper.core.order.PaymentAttempt;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.cache.BoundedMap;
 import io.seatkeeper.server.payment.Card;
 import io.seatkeeper.server.payment.Charge;
 import io.seatkeeper.server.payment.NotDoneException;
@@ -25,6 +24,7 @@ import io.seatkeeper.server.payment.method.RefundProgress;
 import io.seatkeeper.server.payment.pacing.CheckSlots;
 import io.seatkeeper.server.payment.pacing.PaymentSlots;
 import io.seatkeeper.server.payment.pacing.ProviderOutages;
+import io.seatkeeper.server.payment.pacing.WatchedPayments;
 import io.seatkeeper.server.payment.processing.PaymentOrderAccess.KeyedStep;
 import io.seatkeeper.server.payment.processing.PaymentOrderAccess.OrderContext;
 import io.seatkeeper.server.problem.Problem;
@@ -34,7 +34,6 @@ import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -57,12 +56,6 @@ public final class PaymentProcessor implements AutoCloseable {
   private static final int MAX_ATTEMPTS = 5;
   private static final long PAUSE_MILLIS = 200;
   private static final int UNLIMITED_READS_PER_SECOND = 32;
-  private static final int MAX_REFRESHED = 10_000;
-
-  /** Whoever read an order this recently counts as waiting for its payment. */
-  private static final long AWAITED_NANOS = Duration.ofMinutes(1).toNanos();
-
-  private static final long REFRESH_NANOS = Duration.ofSeconds(5).toNanos();
 
   /** The states in which a payment taken at a till is not yet recorded in the log. */
   private static final Set<OrderState> AWAITS_RECORD =
@@ -78,12 +71,12 @@ public final class PaymentProcessor implements AutoCloseable {
   private final RefundCheck refundCheck;
   private final CheckSlots checkSlots;
   private final ProviderOutages outages;
+  private final WatchedPayments watched;
   private final PaymentScheduler scheduler;
   private final PendingPaymentChecks pendingChecks;
   private final InFlightPayments payments;
   private final List<PaymentProvider.Listening> listening = new ArrayList<>();
   private final AtomicLong unanswered = new AtomicLong();
-  private final Map<OrderName, Long> refreshedNanos = BoundedMap.fifo(MAX_REFRESHED);
   private volatile boolean closed;
 
   /** The result of reconciling a payment. */
@@ -114,6 +107,7 @@ public final class PaymentProcessor implements AutoCloseable {
     this.refundCheck = new RefundCheck(orders, settings);
     this.checkSlots =
         new CheckSlots(() -> providers.ownReadsPerSecond().orElse(UNLIMITED_READS_PER_SECOND));
+    this.watched = new WatchedPayments(time);
     this.outages = new ProviderOutages(time);
     this.scheduler =
         new PaymentScheduler(
@@ -262,7 +256,7 @@ public final class PaymentProcessor implements AutoCloseable {
     try {
       Standing standing = advancePayment(name, null);
       // An undecided status may come from the client's cache, and proves nothing.
-      if (awaited != null && isDecided(standing)) {
+      if (awaited != null && WatchedPayments.isDecided(standing)) {
         outages.onAnswer(awaited);
       }
       return standing == null ? ReconcileResult.NO_PAYMENT : ReconcileResult.RECONCILED;
@@ -278,26 +272,13 @@ public final class PaymentProcessor implements AutoCloseable {
     }
   }
 
-  private static boolean isDecided(@Nullable Standing standing) {
-    return switch (standing) {
-      case null -> false;
-      case Standing.Unknown _, Standing.Pending _, Standing.AwaitsBuyer _ -> false;
-      default -> true;
-    };
-  }
-
   /**
    * A buyer who is back from the bank waits for a lookup as others do for their payment.
    *
    * @return null unless the order is open, and somebody has just read it
    */
   private @Nullable Mode modeIfAwaited(OrderName name) {
-    Long lastRead;
-    synchronized (refreshedNanos) {
-      lastRead = refreshedNanos.get(name);
-    }
-    boolean recent = lastRead != null && time.nanos() - lastRead < AWAITED_NANOS;
-    OrderContext context = recent ? orders.find(name) : null;
+    OrderContext context = watched.wasJustRead(name) ? orders.find(name) : null;
     return context != null && context.order().state() == OrderState.OPEN ? context.mode() : null;
   }
 
@@ -406,7 +387,7 @@ public final class PaymentProcessor implements AutoCloseable {
       if (context != null
           && provider != null
           && !orders.isOnHold(name)
-          && (context.order().state() == OrderState.OPEN || tryBeginRefresh(name))
+          && (context.order().state() == OrderState.OPEN || watched.tryBeginRefresh(name))
           && advancePayment(name, null) instanceof Standing.AwaitsBuyer) {
         Standing result = calls.call(() -> provider.giveUp(context.toCharge(name)));
         steps.run(name, context, provider, result, null);
@@ -436,22 +417,9 @@ public final class PaymentProcessor implements AutoCloseable {
       // A buyer who is back from the bank waits by reading the order, and sends no payment request.
       PeriodicTask.after(time, 0, () -> scheduler.onPaymentRequest(name));
     }
-    if (!waits && tryBeginRefresh(name)) {
+    if (!waits && watched.tryBeginRefresh(name)) {
       reconcileLater(name);
     }
-  }
-
-  /** A buyer's repeated requests must not use up the provider's rate limit. */
-  private boolean tryBeginRefresh(OrderName name) {
-    long now = time.nanos();
-    synchronized (refreshedNanos) {
-      Long last = refreshedNanos.get(name);
-      if (last != null && now - last < REFRESH_NANOS) {
-        return false;
-      }
-      refreshedNanos.put(name, now);
-    }
-    return true;
   }
 
   /** Submits a step, retrying while the log is unavailable; steps are idempotent. */
