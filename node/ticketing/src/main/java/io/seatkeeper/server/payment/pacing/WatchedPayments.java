@@ -2,14 +2,15 @@ package io.seatkeeper.server.payment.pacing;
 
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.cache.BoundedMap;
-import io.seatkeeper.server.payment.OrderName;
-import io.seatkeeper.server.payment.Standing;
 import java.time.Duration;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
-/** The payments whose buyers wait for them by reading their orders. */
-public final class WatchedPayments {
+/**
+ * The payments whose buyers wait for them by reading their orders.
+ *
+ * @param <K> the name of an order
+ */
+public final class WatchedPayments<K> {
   private static final int MAX_REFRESHED = 10_000;
 
   private static final long REFRESH_NANOS = Duration.ofSeconds(5).toNanos();
@@ -17,7 +18,7 @@ public final class WatchedPayments {
   /** Whoever read an order this recently counts as waiting for its payment. */
   private static final long AWAITED_NANOS = Duration.ofMinutes(1).toNanos();
 
-  private final Map<OrderName, Long> refreshedNanos = BoundedMap.fifo(MAX_REFRESHED);
+  private final Map<K, Long> refreshedNanos = BoundedMap.fifo(MAX_REFRESHED);
   private final TimeSource time;
 
   public WatchedPayments(TimeSource time) {
@@ -25,7 +26,7 @@ public final class WatchedPayments {
   }
 
   /** A buyer's repeated requests must not use up the provider's rate limit. */
-  public boolean tryBeginRefresh(OrderName name) {
+  public boolean tryBeginRefresh(K name) {
     long now = time.nanos();
     synchronized (refreshedNanos) {
       Long last = refreshedNanos.get(name);
@@ -37,18 +38,10 @@ public final class WatchedPayments {
     return true;
   }
 
-  public boolean wasJustRead(OrderName name) {
+  public boolean wasJustRead(K name) {
     synchronized (refreshedNanos) {
       Long lastRead = refreshedNanos.get(name);
       return lastRead != null && time.nanos() - lastRead < AWAITED_NANOS;
     }
-  }
-
-  public static boolean isDecided(@Nullable Standing standing) {
-    return switch (standing) {
-      case null -> false;
-      case Standing.Unknown _, Standing.Pending _, Standing.AwaitsBuyer _ -> false;
-      default -> true;
-    };
   }
 }

@@ -71,7 +71,7 @@ public final class PaymentProcessor implements AutoCloseable {
   private final RefundCheck refundCheck;
   private final CheckSlots checkSlots;
   private final ProviderOutages outages;
-  private final WatchedPayments watched;
+  private final WatchedPayments<OrderName> watched;
   private final PaymentScheduler scheduler;
   private final PendingPaymentChecks pendingChecks;
   private final InFlightPayments payments;
@@ -107,7 +107,7 @@ public final class PaymentProcessor implements AutoCloseable {
     this.refundCheck = new RefundCheck(orders, settings);
     this.checkSlots =
         new CheckSlots(() -> providers.ownReadsPerSecond().orElse(UNLIMITED_READS_PER_SECOND));
-    this.watched = new WatchedPayments(time);
+    this.watched = new WatchedPayments<>(time);
     this.outages = new ProviderOutages(time);
     this.scheduler =
         new PaymentScheduler(
@@ -256,7 +256,7 @@ public final class PaymentProcessor implements AutoCloseable {
     try {
       Standing standing = advancePayment(name, null);
       // An undecided status may come from the client's cache, and proves nothing.
-      if (awaited != null && WatchedPayments.isDecided(standing)) {
+      if (awaited != null && isDecided(standing)) {
         outages.onAnswer(awaited);
       }
       return standing == null ? ReconcileResult.NO_PAYMENT : ReconcileResult.RECONCILED;
@@ -270,6 +270,14 @@ public final class PaymentProcessor implements AutoCloseable {
       LOG.info("The payment of {} has stalled: {}", name, e.getMessage());
       return ReconcileResult.UNKNOWN;
     }
+  }
+
+  private static boolean isDecided(@Nullable Standing standing) {
+    return switch (standing) {
+      case null -> false;
+      case Standing.Unknown _, Standing.Pending _, Standing.AwaitsBuyer _ -> false;
+      default -> true;
+    };
   }
 
   /**
