@@ -16,10 +16,10 @@ const OWN_REFERENCE = /^(transfer|counter|cash|terminal)\//;
 
 /**
  * @typedef {{
- *   kind: string, amount: number, net: number, reference: string, payment: string, way?: string, paymentMethod?: {name: string}, at?: string, by?: string,
+ *   kind: string, amount: number, net: number, reference: string, way?: string, paymentMethod?: {name: string}, at?: string, by?: string,
  *   lines: import('./seat-words.js').Line[],
  * }} Movement
- * @typedef {{movements: Movement[], staff: Map<string, string>}} Ledger the earliest movement first
+ * @typedef {{movements: Movement[], returnedTwice?: number, staff: Map<string, string>}} Ledger the earliest movement first
  */
 
 export const movementStyle = css`
@@ -38,9 +38,9 @@ export const movementStyle = css`
  * @returns {Promise<Ledger>}
  */
 export async function readLedger(desk, path) {
-  /** @type {{items: Movement[]}} */
-  const { items } = await desk.get(`${path}/movements`);
-  return { movements: items, staff: await staffNames(desk, items.map(({ by }) => ({ key: by }))) };
+  /** @type {{items: Movement[], returnedTwice?: number}} */
+  const { items, returnedTwice } = await desk.get(`${path}/movements`);
+  return { movements: items, returnedTwice, staff: await staffNames(desk, items.map(({ by }) => ({ key: by }))) };
 }
 
 /**
@@ -53,8 +53,6 @@ export function renderLedger(order, ledger, zone) {
     return nothing;
   }
   const price = pricesOf(order);
-  const duplicates = ledger.movements.filter(({ kind }) => kind === 'duplicate-payment').map(({ payment }) => payment);
-  const left = ledger.movements.reduce((sum, { net, payment }) => sum + (duplicates.includes(payment) ? 0 : net), 0);
   return html`<section class="card stack tight"><h3>${text('movements')}</h3><ol id="movements">${ledger.movements.map((movement) => {
     const { kind, amount, net, reference, at, by, lines } = movement;
     const name = hasText('orders', `movement.${kind}`) ? text(`movement.${kind}`) : kind;
@@ -65,7 +63,7 @@ export function renderLedger(order, ledger, zone) {
       ${lines.length > 0 ? html`<p class="hint">${linesName(lines)}</p>` : nothing}
       ${reference && !OWN_REFERENCE.test(reference) ? html`<p class="hint"><code>${reference}</code></p>` : nothing}</li>`;
   })}</ol>
-    ${left < 0 ? html`<p class="notice warn line ends" id="returned-twice">${books('returnedTwice')} <b>${price(-left)}</b></p>` : nothing}</section>`;
+    ${ledger.returnedTwice ? html`<p class="notice warn line ends" id="returned-twice">${books('returnedTwice')} <b>${price(ledger.returnedTwice)}</b></p>` : nothing}</section>`;
 }
 
 /** @param {Movement} movement */

@@ -324,7 +324,7 @@ public enum Rejection {
       121,
       Kind.INVALID,
       "The amount is too large for order %s. Retain at most the price of the returned tickets, and"
-          + " refund at most the remaining total. Earlier goodwill has lowered that."),
+          + " refund at most the remaining total, which is net of any earlier goodwill."),
   ORDER_WAS_FREE(
       122,
       Kind.CONFLICT,

@@ -169,7 +169,7 @@ final class Books {
     return net(_ -> true);
   }
 
-  /** What went back beyond some payments is taken from the others, the earliest first. */
+  /** A payment's unrefunded amount. The overdraft of one is set against the earliest others. */
   long leftOf(Payment payment) {
     List<Payment> counted = payments().stream().filter(each -> !isDuplicate(each)).toList();
     long beyond = -counted.stream().mapToLong(each -> Math.min(0, netOf(each))).sum();
@@ -190,14 +190,25 @@ final class Books {
     return Math.max(0, netWithoutDuplicates());
   }
 
-  /** What went back beyond those payments. */
+  /** By how much refunds and chargebacks exceed those payments. */
   long overdraft() {
     return Math.max(0, -netWithoutDuplicates());
   }
 
-  /** What is left of the duplicate payments. */
+  /** The unrefunded amount of the duplicate payments. */
   long duplicates() {
     return net() - netWithoutDuplicates();
+  }
+
+  /** The sum of the refunds, without chargebacks, that left the order overdrawn. */
+  long overdrawingRefunds() {
+    long balance = 0;
+    long sum = 0;
+    for (Movement each : movements) {
+      balance += each.payment == null || isDuplicate(each.payment) ? 0 : each.net();
+      sum += balance < 0 && each.is(Kind.REFUND) && !each.reversed ? each.amount : 0;
+    }
+    return sum;
   }
 
   private long netWithoutDuplicates() {

@@ -105,7 +105,7 @@ final class MailChecks {
             detail);
         Fault.require(
             "the mails name all money that goes back, once",
-            (overtaken || named <= back) && (named >= back || order.books.overdraft() > 0),
+            (overtaken || named <= back) && named >= back - order.books.overdrawingRefunds(),
             detail);
       }
     }

@@ -49,15 +49,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A real node with two workspaces, its mail server, and a shop that receives webhooks. */
 final class ModelNode implements AutoCloseable {
-  /** More than a webhook's retry queue holds. */
-  static final int SPARE_SEATS = 110;
-
   static final Duration BACKUP_INTERVAL = Duration.ofMinutes(2);
 
   private static final int MAX_RUNS = 40;
@@ -131,61 +127,13 @@ final class ModelNode implements AutoCloseable {
   }
 
   private void furnish(String name, String owner, String browser) {
-    create("/v1/charts/hall", hall(), owner);
+    create("/v1/charts/hall", Hall.drawing(), owner);
     workspaces.add(withRoles(name, owner, browser));
-  }
-
-  static JsonObject hall() {
-    JsonObject floor =
-        JsonObject.of(
-            "label",
-            Fixture.FLOOR,
-            "capacity",
-            Fixture.FLOOR_CAPACITY,
-            "categoryKey",
-            2,
-            "type",
-            "rectangle",
-            "center",
-            JsonObject.of("x", 0, "y", 300),
-            "width",
-            100,
-            "height",
-            100);
-    return JsonObject.of(
-        "name", "Hall",
-        "categories",
-            JsonObject.of(
-                "list",
-                List.of(
-                    JsonObject.of("key", 1, "label", "Stalls"),
-                    JsonObject.of("key", 2, "label", "Box"))),
-        "subChart",
-            JsonObject.of(
-                "rows",
-                List.of(
-                    row("A", Ledger.SEATS, 0, 1),
-                    row("B", SPARE_SEATS, 40, 1),
-                    row("C", 2, 80, 2),
-                    row("D", 1, 120, 1)),
-                "generalAdmissionAreas",
-                List.of(floor)));
   }
 
   Workspace withRoles(String name, String owner, String browser) {
     return new Workspace(
         name, owner, key(owner, "box-office"), key(owner, "reader"), key(owner, "door"), browser);
-  }
-
-  private static JsonObject row(String label, int seats, int y, int category) {
-    return JsonObject.of(
-        "label",
-        label,
-        "seats",
-        IntStream.rangeClosed(1, seats)
-            .mapToObj(at ->
-                JsonObject.of("label", "" + at, "x", 20 * at, "y", y, "categoryKey", category))
-            .toList());
   }
 
   private String key(String owner, String role) {

@@ -93,6 +93,8 @@ final class MovementChecks {
           items.get(at));
     }
     Fault.requireEqual("movements add up", shown.getLong("net"), order.books.net());
+    Fault.requireEqual(
+        "an order shows its overdraft", shown.getLong("returnedTwice"), order.books.overdraft());
     for (Payment payment : order.books.payments()) {
       Fault.requireEqual(
           "the provider has refunded what the books say",

@@ -130,7 +130,7 @@ final class Organiser {
   /** Moves an event to a new version of its chart, and deletes the versions that are left over. */
   static void renewChart(Run run, Event event) {
     String owner = event.workspace.owner();
-    run.changeOnce(owner, "POST /v1/charts/{chart}", ModelNode.hall(), "hall");
+    run.changeOnce(owner, "POST /v1/charts/{chart}", Hall.drawing(), "hall");
     run.change(owner, "PATCH " + EVENT, JsonObject.of("chartVersion", 0), event.key);
     run.change(owner, "DELETE /v1/charts/{chart}/unused-versions", null, "hall");
   }
@@ -263,7 +263,7 @@ final class Organiser {
   static void blockSeats(Run run) {
     run.eventOnSale()
         .ifPresent(event -> {
-          int half = ModelNode.SPARE_SEATS / 2;
+          int half = Hall.SPARE_SEATS / 2;
           for (int first : List.of(1, 1 + half)) {
             List<JsonObject> updates =
                 IntStream.range(first, first + half)

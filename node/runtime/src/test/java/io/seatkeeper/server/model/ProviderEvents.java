@@ -95,8 +95,8 @@ final class ProviderEvents {
   }
 
   /**
-   * A whole card payment goes back although some of it was refunded before: by a chargeback or,
-   * after a refund at a till, in the provider's dashboard.
+   * Overdraws a card payment that has a refund: by a chargeback of its whole amount or, after a
+   * refund at a till, by a full refund in the provider's dashboard.
    */
   static void returnTwice(Run run) {
     run.pick(
@@ -116,6 +116,7 @@ final class ProviderEvents {
                   .sum();
           if (order.books.refunds().stream().noneMatch(refund -> refund.method.till().isEmpty())
               && !isRefundedByHand(order)) {
+            awaitMails(run);
             refund(run, order, source, amount);
           } else {
             loseDispute(run, order, source, amount);

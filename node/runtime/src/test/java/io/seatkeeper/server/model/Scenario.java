@@ -1,7 +1,5 @@
 package io.seatkeeper.server.model;
 
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -12,6 +10,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.assertj.core.util.Throwables;
 
 /**
  * Operations with their choices. Each picks what it acts on from the ledger, and does nothing where
@@ -238,9 +237,10 @@ record Scenario(Fixture fixture, List<Step> steps) {
     } catch (Fault fault) {
       faults.add(fault);
     } catch (RuntimeException | AssertionError e) {
-      StringWriter trace = new StringWriter();
-      e.printStackTrace(new PrintWriter(trace));
-      faults.add(new Fault("a scenario ends without " + e.getClass().getSimpleName(), trace));
+      faults.add(
+          new Fault(
+              "a scenario ends without " + e.getClass().getSimpleName(),
+              Throwables.getStackTrace(e)));
     }
   }
 

@@ -75,7 +75,7 @@ public final class BalanceRules {
     return left;
   }
 
-  /** What has gone back beyond all those payments. */
+  /** By how much refunds and chargebacks exceed those payments. */
   public static long overdraft(OrderView order) {
     return Math.max(0, -netByPayment(order).values().stream().mapToLong(Long::longValue).sum());
   }

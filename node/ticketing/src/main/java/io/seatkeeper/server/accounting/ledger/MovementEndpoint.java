@@ -42,6 +42,8 @@ public record MovementEndpoint(OrderService orders, PaidOrders paidOrders, TillS
   public record Movements(
       @ApiDoc("The movements, earliest first.") List<MoneyMovement> items,
       @ApiDoc("The sum of their net amounts: what the organiser has, in minor units.") long net,
+      @ApiDoc("By how much refunds and chargebacks exceed the payments, in minor units.")
+          long returnedTwice,
       @ApiDoc("ISO 4217; empty if all tickets are free.") String currency,
       @ApiDoc("The currency's number of decimal places.") int currencyDigits) {}
 
@@ -98,6 +100,7 @@ public record MovementEndpoint(OrderService orders, PaidOrders paidOrders, TillS
         new Movements(
             items,
             items.stream().mapToLong(MoneyMovement::net).sum(),
+            order.overdraft(),
             order.currency(),
             Currencies.decimals(order.currency())));
   }

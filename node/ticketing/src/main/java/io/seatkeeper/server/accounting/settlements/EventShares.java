@@ -83,7 +83,7 @@ final class EventShares {
   }
 
   private int eventOf(TaxedPriceComponent charge) {
-    OrderLine line = charge.line() == null ? charge.feeOf() : charge.line();
+    OrderLine line = charge.tickets();
     return line == null ? firstEvent : line.event();
   }
 }

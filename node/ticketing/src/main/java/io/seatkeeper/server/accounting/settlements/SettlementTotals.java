@@ -101,7 +101,7 @@ final class SettlementTotals {
    */
   void add(Account account, EventShares eventShares, LongPredicate times, IntPredicate events) {
     OrderView order = account.order();
-    if (events.test(order.event())) {
+    if (events.test(order.event()) && !order.ledger().isEmpty()) {
       addUndoneRefunds(order, times);
       addOverdraft(order, times);
     }
@@ -195,7 +195,7 @@ final class SettlementTotals {
     Map<RowKey, RowDelta> deltas = new HashMap<>();
     for (EventShare share : charges) {
       TaxedPriceComponent charge = share.charge();
-      OrderLine line = charge.line() == null ? charge.feeOf() : charge.line();
+      OrderLine line = charge.tickets();
       int event = share.event();
       if (events.test(event)) {
         boolean fee = charge.kind() == TaxedPriceComponent.Kind.FEE;

@@ -31,6 +31,11 @@ public record TaxedPriceComponent(
     ALLOWANCE
   }
 
+  /** The tickets whose price or fee it is; null if it applies to the whole order. */
+  public @Nullable OrderLine tickets() {
+    return line == null ? feeOf : line;
+  }
+
   public long amount() {
     return unitPrice * quantity;
   }

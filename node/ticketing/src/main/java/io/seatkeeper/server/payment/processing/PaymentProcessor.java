@@ -416,12 +416,13 @@ public final class PaymentProcessor implements AutoCloseable {
   public void refresh(OrderName name) {
     OrderContext context = orders.find(name);
     PaymentProvider provider = context == null ? null : providers.of(context.mode());
+    boolean open = context != null && context.order().state() == OrderState.OPEN;
     boolean waits =
         context != null
+            && open
             && provider != null
-            && context.order().state() == OrderState.OPEN
             && provider.prefersNotification(context.toCharge(name));
-    if (outages.isAnyDown()) {
+    if (open && outages.isAnyDown()) {
       // A buyer who is back from the bank waits by reading the order, and sends no payment request.
       PeriodicTask.after(time, 0, () -> scheduler.onPaymentRequest(name));
     }

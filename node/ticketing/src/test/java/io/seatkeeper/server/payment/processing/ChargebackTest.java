@@ -36,6 +36,17 @@ class ChargebackTest extends ProviderNewsFixture {
   }
 
   @Test
+  void shouldNotBlameAChargebackForAnEarlierCancellation() throws InterruptedException {
+    OrderName order = paid();
+    fixture.submit(order, CancelOrder::new);
+    fixture.pass(1_000);
+
+    report(order, lost("paid", 5000));
+
+    assertThat(Chargebacks.haveEnded(fixture.order(order))).isFalse();
+  }
+
+  @Test
   void shouldCountAnEarlierRefundThatIsReportedAfterTheChargeback() throws InterruptedException {
     OrderName order = paid();
     long minuteAgo = fixture.order(order).changedWallMillis() - 60_000;

@@ -118,6 +118,20 @@ class MoneyBackTest {
     assertThat(sheetOf(refunded).getLong("returnedTwice")).isNull();
   }
 
+  @Test
+  void shouldPromiseNoRefundThatIsReportedAfterAChargeback() throws InterruptedException {
+    decideDispute(Dispute.State.LOST);
+    awaitMail(address, 2);
+    refundInDashboard(PRICE);
+    server.advance(Duration.ofMinutes(1));
+
+    decideDispute(Dispute.State.WON);
+
+    assertThat(awaitMail(address, 3))
+        .contains("has already been refunded")
+        .doesNotContain("We’ll refund");
+  }
+
   private static LocalDate today() {
     return LocalDate.ofInstant(server.time().instant(), ZoneOffset.UTC);
   }

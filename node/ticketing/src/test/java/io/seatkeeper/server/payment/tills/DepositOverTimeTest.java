@@ -134,8 +134,8 @@ class DepositOverTimeTest {
                 .anyMatch(mail -> mail.text("text/plain").contains("refund")));
 
     assertThat(post.emailsTo(address).getLast().text("text/plain").replaceAll("\\s+", " "))
-        .contains("do not send payment", "20.00")
-        .doesNotContain("no longer valid");
+        .contains("has ended before it was paid in full", "do not send payment", "20.00")
+        .doesNotContain("no longer valid", "cancelled");
   }
 
   @Test
